@@ -34,7 +34,9 @@ final class ExpiredCertificate {
                 NodeAvailabilityMessage.NODE_AVAILABILITY_UNSPECIFIED,
                 "host-b",
                 "",
-                Optional.of(ended));
+                Optional.of(ended),
+                "",
+                List.of());
         return joining.join(request, List.of(manager)).credentials().certificate();
     }
 }

@@ -2,22 +2,39 @@ package io.stackctl.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.grpc.StatusException;
+import io.stackctl.cluster.AttachedContainer;
+import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterId;
+import io.stackctl.cluster.DataPath;
+import io.stackctl.cluster.Network;
+import io.stackctl.cluster.NetworkId;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.RequestId;
+import io.stackctl.cluster.Transaction;
 import io.stackctl.cluster.Trust;
+import io.stackctl.cluster.Vxlan;
+import io.stackctl.cluster.format.Feature;
 import io.stackctl.fixtures.Await;
 import io.stackctl.fixtures.node.MemoryStore;
 import io.stackctl.node.agent.AgentFixture;
 import io.stackctl.node.agent.link.GrpcManagerLink;
 import io.stackctl.node.control.leader.Peers;
+import io.stackctl.node.control.loop.RandomIds;
+import io.stackctl.node.control.loop.Request;
 import io.stackctl.node.control.registry.ImageDigests;
 import io.stackctl.node.control.request.InitializeCluster;
+import io.stackctl.node.control.request.NetworkRequests;
+import io.stackctl.node.control.request.NodeRequests;
 import io.stackctl.node.docker.Owner;
 import io.stackctl.node.io.EventLoops;
+import io.stackctl.node.io.Host;
 import io.stackctl.node.limits.Limits;
+import io.stackctl.node.member.api.ClusterJoin;
+import io.stackctl.node.member.identity.NodeConfig;
 import io.stackctl.node.member.peer.KnownManagers;
 import io.stackctl.node.trust.Authority;
 import io.stackctl.node.trust.Dialer;
@@ -31,9 +48,19 @@ import io.stackctl.node.trust.SigningRequest;
 import io.stackctl.node.trust.TrustException;
 import io.stackctl.node.trust.TrustLimits;
 import io.stackctl.node.wiring.ControlPlane;
+import io.stackctl.plan.Consent;
+import io.stackctl.plan.Hazard;
+import io.stackctl.plan.HazardText;
+import io.stackctl.plan.PlainTextHazards;
+import io.stackctl.spec.Immutable;
+import io.stackctl.spec.Ipv4Address;
+import io.stackctl.spec.NetworkSpec;
 import io.stackctl.spec.Subnet;
+import io.stackctl.wire.HazardCodec;
 import io.stackctl.wire.Pairs;
+import io.stackctl.wire.ProblemTrailer;
 import io.stackctl.wire.proto.ControlGrpc;
+import io.stackctl.wire.proto.JoinClusterRequest;
 import io.stackctl.wire.proto.ListNodesRequest;
 import io.stackctl.wire.proto.NodeAvailabilityMessage;
 import io.stackctl.wire.proto.UpdateClusterRequest;
@@ -45,6 +72,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -125,6 +154,102 @@ class TwoNodesTest {
                 ":7946");
         return new JoinClient(loops, InstantSource.system())
                 .join(request, List.of(new PeerAddress("127.0.0.1", 1), address));
+    }
+
+    /** The manager has no agent here, so nothing sends a packet to the public address that its description names. */
+    private void giveTheManagerAPlainNetworkAndAPublicDataPath() {
+        var network = new Network(
+                new NetworkId("plain"),
+                Optional.empty(),
+                networkSpec("shared", Map.of()),
+                Optional.empty(),
+                Immutable.emptyMap(),
+                Optional.empty(),
+                Instant.EPOCH,
+                false,
+                Optional.of(new Vxlan(Vxlan.FIRST, 1450)));
+        var container = new AttachedContainer(
+                network.id(), Ipv4Address.parse("10.20.0.9").orElseThrow(), List.of());
+        synchronized (store) {
+            store.follow();
+            var state = store.state();
+            var description = node(MANAGER)
+                    .description()
+                    .with(Optional.of(new DataPath("5.0.0.1", 1500)))
+                    .withAttached(List.of(container));
+            store.applyFromElsewhere(new Transaction(
+                    state.revision(),
+                    state.at(),
+                    "test",
+                    List.of(),
+                    List.of(
+                            new Change.PutSettings(state.settings().withFormat(Feature.HAZARDS.format())),
+                            new Change.PutNetwork(network),
+                            new Change.PutNode(node(MANAGER).with(description, state.at())))));
+            store.lead();
+        }
+    }
+
+    private static NetworkSpec networkSpec(String name, Map<String, String> labels) {
+        return new NetworkSpec(
+                name, "overlay", Immutable.emptyMap(), false, false, Immutable.sorted(labels), List.of());
+    }
+
+    private NodeId joinAsADaemon(List<String> accepted) throws Exception {
+        var config = new NodeConfig(directory, directory, directory.resolve("socket"), "", Optional.empty());
+        var request = JoinClusterRequest.newBuilder()
+                .setToken(JoinToken.of(trust, Node.Role.WORKER).text())
+                .addManagers(address.toString())
+                .setListenAddress("127.0.0.2:" + FreePorts.next())
+                .setAdvertiseAddress("127.0.0.2")
+                .setAvailability("active")
+                .addAllAccept(accepted)
+                .build();
+        return new ClusterJoin(config, loops, new RandomIds())
+                .run(request)
+                .identity()
+                .node();
+    }
+
+    private <T> Request.Planned<T> plan(Request<T> request) {
+        return request.plan(store.state(), new Request.Context(Instant.now(), new RandomIds()));
+    }
+
+    @Test
+    void aJoinThatExposesANetworkNeedsItsTokenOnce() throws Exception {
+        giveTheManagerAPlainNetworkAndAPublicDataPath();
+
+        var refusal = catchThrowableOfType(StatusException.class, () -> joinAsADaemon(List.of()));
+        var problem = Objects.requireNonNull(refusal.getTrailers()).get(ProblemTrailer.KEY);
+        var hazards = HazardCodec.fromMessages(Objects.requireNonNull(problem).getHazardsList());
+        assertThat(hazards).singleElement().extracting(Hazard::harm).asString().contains("network shared");
+        assertThat(store.state().nodes().size()).isOne();
+
+        NodeId joined = joinAsADaemon(HazardText.tokens(hazards));
+
+        assertThat(plan(new NodeRequests.Remove(new RequestId("remove"), joined.value(), true)))
+                .isInstanceOfSatisfying(
+                        Request.Planned.Accepted.class,
+                        removal -> assertThat(removal.changes().getLast())
+                                .isInstanceOfSatisfying(
+                                        Change.PutNetwork.class,
+                                        put -> assertThat(put.network().exposed())
+                                                .isTrue()));
+    }
+
+    @Test
+    void aNetworkThatCannotBeEncryptedIsAcceptedWithATokenOrItsLabel() throws Exception {
+        giveTheManagerAPlainNetworkAndAPublicDataPath();
+        joinAsADaemon(List.of(PlainTextHazards.token(Host.name())));
+        var id = new RequestId("create");
+        var spec = networkSpec("db", Map.of());
+
+        assertThat(plan(new NetworkRequests.Create(id, spec)).toString())
+                .contains("add the network label: io.stackctl.accept=expose:db");
+        assertThat(plan(new NetworkRequests.Create(id, spec, new Consent(List.of("expose:db"), ""))))
+                .isInstanceOf(Request.Planned.Accepted.class);
+        assertThat(plan(new NetworkRequests.Create(id, networkSpec("db", Map.of(Consent.LABEL, "expose:db")))))
+                .isInstanceOf(Request.Planned.Accepted.class);
     }
 
     private Node node(NodeId id) {

@@ -14,11 +14,19 @@ import java.util.Optional;
  *     kernel lacks WireGuard
  * @param ipv6 whether this node's containers get IPv6 addresses on IPv6-enabled networks
  * @param ipv6Obstacle why the containers get no IPv6 addresses; empty if the daemon does not report it
+ * @param bypassChosen whether the operator chose {@code nftables} while the host had a filter
  */
 public record DataPath(
-        String address, int mtu, String ports, String filter, String wireguardKey, boolean ipv6, String ipv6Obstacle) {
+        String address,
+        int mtu,
+        String ports,
+        String filter,
+        String wireguardKey,
+        boolean ipv6,
+        String ipv6Obstacle,
+        boolean bypassChosen) {
     public DataPath(String address, int mtu, String ports, String filter, String wireguardKey) {
-        this(address, mtu, ports, filter, wireguardKey, false, "");
+        this(address, mtu, ports, filter, wireguardKey, false, "", false);
     }
 
     public DataPath(String address, int mtu, String ports, String filter) {
@@ -30,11 +38,15 @@ public record DataPath(
     }
 
     public DataPath with(String newPorts, String newFilter) {
-        return new DataPath(address, mtu, newPorts, newFilter, wireguardKey, ipv6, ipv6Obstacle);
+        return new DataPath(address, mtu, newPorts, newFilter, wireguardKey, ipv6, ipv6Obstacle, bypassChosen);
+    }
+
+    public DataPath withBypassChosen(boolean chosen) {
+        return new DataPath(address, mtu, ports, filter, wireguardKey, ipv6, ipv6Obstacle, chosen);
     }
 
     public DataPath withWireguardKey(String key) {
-        return new DataPath(address, mtu, ports, filter, key, ipv6, ipv6Obstacle);
+        return new DataPath(address, mtu, ports, filter, key, ipv6, ipv6Obstacle, bypassChosen);
     }
 
     /**
@@ -42,6 +54,7 @@ public record DataPath(
      * can.
      */
     public DataPath withIpv6(Optional<String> obstacle) {
-        return new DataPath(address, mtu, ports, filter, wireguardKey, obstacle.isEmpty(), obstacle.orElse(""));
+        return new DataPath(
+                address, mtu, ports, filter, wireguardKey, obstacle.isEmpty(), obstacle.orElse(""), bypassChosen);
     }
 }

@@ -23,6 +23,7 @@ import java.util.SortedMap;
  * @param ranges for each node where standalone containers can attach, the part of the subnet from which its engine
  *     assigns their addresses
  * @param ipv6 the IPv6 subnet, allocated together with {@code subnet}; empty if the network has no IPv6
+ * @param exposed whether it was carrying plain text between public addresses when a node was removed
  */
 public record Network(
         NetworkId id,
@@ -35,7 +36,8 @@ public record Network(
         boolean removing,
         Optional<Vxlan> vxlan,
         SortedMap<NodeId, Subnet> ranges,
-        Optional<Ipv6Subnet> ipv6) {
+        Optional<Ipv6Subnet> ipv6,
+        boolean exposed) {
     public Network {
         gateways = Immutable.sorted((Map<NodeId, Ipv4Address>) gateways);
         ranges = Immutable.sorted((Map<NodeId, Subnet>) ranges);
@@ -53,7 +55,7 @@ public record Network(
             boolean removing,
             Optional<Vxlan> vxlan,
             SortedMap<NodeId, Subnet> ranges) {
-        this(id, stack, spec, subnet, gateways, lastGiven, createdAt, removing, vxlan, ranges, Optional.empty());
+        this(id, stack, spec, subnet, gateways, lastGiven, createdAt, removing, vxlan, ranges, Optional.empty(), false);
     }
 
     public Network(
@@ -107,6 +109,10 @@ public record Network(
     /** Returns a copy that is marked for removal. */
     public Network markedForRemoval() {
         return NetworkCopy.of(this).removing(true).build();
+    }
+
+    public Network markedAsExposed() {
+        return NetworkCopy.of(this).exposed(true).build();
     }
 
     public Network with(Vxlan allocated) {

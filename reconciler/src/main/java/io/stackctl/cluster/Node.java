@@ -368,6 +368,15 @@ public record Node(
                 .isPresent();
     }
 
+    /** Whether published ports bypass the host's firewall, although nobody chose that. */
+    public boolean bypassesFirewall() {
+        return description
+                .dataPath()
+                .filter(path ->
+                        path.ports().equals("nftables") && !path.filter().isEmpty() && !path.bypassChosen())
+                .isPresent();
+    }
+
     /** Whether the node's containers get IPv6 addresses on IPv6-enabled networks. */
     public boolean hasIpv6() {
         return description.dataPath().filter(DataPath::ipv6).isPresent();

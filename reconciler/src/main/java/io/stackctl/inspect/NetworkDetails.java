@@ -35,6 +35,9 @@ public final class NetworkDetails {
         network.vxlan()
                 .map(Vxlan::id)
                 .ifPresent(number -> options.putIfAbsent(VXLAN_IDS_OPTION, Integer.toString(number)));
+        if (network.vxlan().filter(Vxlan::encrypted).isPresent() && (!spec.encrypted() || spec.declinesEncryption())) {
+            options.put(NetworkSpec.ENCRYPTED, "");
+        }
         return new InspectedNetwork(
                 network.id().value(),
                 spec.name(),

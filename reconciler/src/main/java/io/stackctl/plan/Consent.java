@@ -1,5 +1,6 @@
 package io.stackctl.plan;
 
+import io.stackctl.spec.NetworkSpec;
 import io.stackctl.spec.ServiceSpec;
 import java.util.List;
 import java.util.TreeSet;
@@ -22,10 +23,18 @@ public record Consent(List<String> tokens, String author) {
 
     /** Adds the tokens in the labels of the requested specs. */
     public Consent withLabelsOf(List<ServiceSpec> requested) {
-        Stream<String> labeled = requested.stream()
-                .flatMap(spec -> Stream.ofNullable(spec.labels().get(LABEL)))
-                .flatMap(value -> Stream.of(value.split(",", -1)))
-                .map(String::strip);
+        return withLabels(requested.stream()
+                .flatMap(spec -> Stream.ofNullable(spec.labels().get(LABEL))));
+    }
+
+    /** Adds the tokens in the label of a requested network. */
+    public Consent withLabelOf(NetworkSpec requested) {
+        return withLabels(Stream.ofNullable(requested.labels().get(LABEL)));
+    }
+
+    private Consent withLabels(Stream<String> values) {
+        Stream<String> labeled =
+                values.flatMap(value -> Stream.of(value.split(",", -1))).map(String::strip);
         return new Consent(Stream.concat(tokens.stream(), labeled).toList(), author);
     }
 

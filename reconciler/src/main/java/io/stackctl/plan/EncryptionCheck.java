@@ -2,8 +2,10 @@ package io.stackctl.plan;
 
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Network;
+import io.stackctl.cluster.NetworkEncryption;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Vxlan;
+import io.stackctl.cluster.format.Feature;
 import io.stackctl.spec.NetworkSpec;
 import java.util.List;
 import java.util.Optional;
@@ -29,14 +31,16 @@ final class EncryptionCheck {
      * WireGuard packets to its tasks.
      */
     static Optional<Refusal> checkPort(ClusterState state, NetworkSpec spec) {
-        return spec.encrypted() && state.settings().encrypts()
-                ? DataPathCheck.ofPort(state, state.settings().wireguardPort())
-                        .map(conflict -> new Refusal.UnfitOption(
-                                spec.name(),
-                                conflict
-                                        + ", but nodes need it for encrypted networks: publish a different port, or change the nodes' "
-                                        + "port with \"stackctl swarm update --wireguard-port\""))
-                : Optional.empty();
+        return NetworkEncryption.ofNew(state, spec) ? portConflict(state, spec) : Optional.empty();
+    }
+
+    private static Optional<Refusal> portConflict(ClusterState state, NetworkSpec spec) {
+        return DataPathCheck.ofPort(state, state.settings().wireguardPort())
+                .map(conflict -> new Refusal.UnfitOption(
+                        spec.name(),
+                        conflict
+                                + ", but nodes need it for encrypted networks: publish a different port, or change the nodes' "
+                                + "port with \"stackctl swarm update --wireguard-port\""));
     }
 
     /**
@@ -52,16 +56,30 @@ final class EncryptionCheck {
                                 .isEmpty());
         var after = draft.state().with(draft.changes);
         return Owners.networks(after)
-                .filter(network -> network.vxlan().map(Vxlan::encrypted).orElse(true))
+                .filter(network -> NetworkEncryption.of(after, network))
                 .filter(network ->
                         published || draft.state().networks().get(network.id()).isEmpty())
-                .flatMap(network -> checkPort(after, network.spec()).stream())
+                .flatMap(network -> portConflict(after, network.spec()).stream())
                 .findFirst();
+    }
+
+    /** Whether the only change that needs a new network is an {@code encrypted} option that says what is already so. */
+    static boolean onlyRestates(ClusterState state, Network live, NetworkSpec wanted) {
+        return Feature.DEFAULT_ENCRYPTION.existsIn(state.settings().format())
+                && wanted.encrypted()
+                && NetworkEncryption.isRequested(state, wanted) == NetworkEncryption.of(state, live)
+                && SpecDiff.between(live.spec().withoutEncryptionOption(), wanted.withoutEncryptionOption())
+                        .fields()
+                        .stream()
+                        .noneMatch(FieldChange::replacesTasks);
     }
 
     /** {@code live} is empty if the network does not exist yet. */
     static Optional<String> warning(ClusterState state, NetworkSpec spec, Optional<Network> live) {
-        if (!spec.encrypted() || state.nodes().size() < 2) {
+        boolean encrypted =
+                live.flatMap(Network::vxlan).filter(Vxlan::encrypted).isPresent();
+        if (!(encrypted || NetworkEncryption.isRequested(state, spec))
+                || state.nodes().size() < 2) {
             return Optional.empty();
         }
         if (live.flatMap(Network::vxlan).filter(vxlan -> !vxlan.encrypted()).isPresent()) {

@@ -19,8 +19,13 @@ public final class HazardText {
 
     /** The indented harms and remedies, followed by the label that accepts all of them. */
     public static List<String> withLabel(List<Hazard> hazards) {
+        return withLabelOf("service", hazards);
+    }
+
+    /** Like {@link #withLabel}, for the label of another kind of object. */
+    public static List<String> withLabelOf(String object, List<Hazard> hazards) {
         var lines = new ArrayList<>(lines(hazards));
-        lines.add("  If this is intended, add the service label: " + Consent.LABEL + "="
+        lines.add("  If this is intended, add the " + object + " label: " + Consent.LABEL + "="
                 + String.join(",", tokens(hazards)));
         return lines;
     }

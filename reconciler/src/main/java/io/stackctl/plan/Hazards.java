@@ -22,6 +22,8 @@ final class Hazards {
         hazards.addAll(DetachHazards.of(draft));
         hazards.addAll(SplitHazards.of(draft, after));
         hazards.addAll(OverlapHazards.of(draft));
+        hazards.addAll(PlainTextHazards.ofNewNetworks(draft.state(), draft.changes, after));
+        hazards.addAll(FirewallHazards.of(draft));
         hazards.addAll(RepositoryTakeovers.hazards(draft));
         hazards.addAll(InputHazards.of(draft));
         return hazards.stream().distinct().toList();

@@ -2,6 +2,7 @@ package io.stackctl.plan;
 
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.DataPath;
+import io.stackctl.cluster.NetworkEncryption;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Vxlan;
 import io.stackctl.spec.NetworkSpec;
@@ -46,10 +47,11 @@ final class MtuCheck {
     }
 
     private static Optional<String> tooLarge(ClusterState state, NetworkSpec spec, int mtu) {
+        int overhead = Vxlan.OVERHEAD + (NetworkEncryption.ofNew(state, spec) ? Vxlan.WIREGUARD_OVERHEAD : 0);
         return state.nodes()
                 .values()
-                .filter(node -> maxMtu(node, spec) < mtu)
-                .min(Comparator.comparingInt(node -> maxMtu(node, spec)))
+                .filter(node -> maxMtu(node, overhead) < mtu)
+                .min(Comparator.comparingInt(node -> maxMtu(node, overhead)))
                 .map(node ->
                         ("network %s: an MTU of %d (%s) is too large for traffic between nodes: the network interface "
                                         + "of node %s allows at most %d")
@@ -58,7 +60,7 @@ final class MtuCheck {
                                         mtu,
                                         OPTION,
                                         node.description().hostname(),
-                                        maxMtu(node, spec)));
+                                        maxMtu(node, overhead)));
     }
 
     /** The value 0 selects the engine's default. */
@@ -72,8 +74,7 @@ final class MtuCheck {
                 : Optional.empty();
     }
 
-    private static int maxMtu(Node node, NetworkSpec spec) {
-        int overhead = Vxlan.OVERHEAD + (spec.encrypted() ? Vxlan.WIREGUARD_OVERHEAD : 0);
+    private static int maxMtu(Node node, int overhead) {
         return node.description().dataPath().map(DataPath::mtu).orElse(MAX_MTU + overhead) - overhead;
     }
 }

@@ -86,7 +86,8 @@ final class NetworkPlanner {
     private void change(Network live, NetworkSpec wanted) {
         var subject = Subject.of(live);
         var fields = SpecDiff.between(live.spec(), wanted).fields();
-        if (fields.stream().noneMatch(FieldChange::replacesTasks)) {
+        if (fields.stream().noneMatch(FieldChange::replacesTasks)
+                || EncryptionCheck.onlyRestates(draft.state(), live, wanted)) {
             draft.networks.add(live.id());
             draft.changes.add(new Change.PutNetwork(live.with(wanted)));
             draft.steps.add(new PlanStep.Change(subject, fields, Effect.IN_PLACE));

@@ -141,6 +141,7 @@ public final class NetworkPlans {
         return stack.networks().stream()
                 .filter(requested -> requested.name().equals(live.name()))
                 .map(requested -> Ipv6Check.effectiveSpec(state, requested))
+                .filter(wanted -> !EncryptionCheck.onlyRestates(state, live, wanted))
                 .flatMap(wanted -> SpecDiff.between(live.spec(), wanted).fields().stream())
                 .anyMatch(FieldChange::replacesTasks);
     }

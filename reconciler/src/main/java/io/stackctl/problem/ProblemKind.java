@@ -8,6 +8,8 @@ public enum ProblemKind {
     NODE_DOWN(Category.NODE, 8),
     NODE_CONDITION(Category.NODE, 8),
     NODE_OUT_OF_SYNC(Category.NODE, 9),
+    FIREWALL_BYPASSED(Category.NODE, 14),
+    NETWORK_UNENCRYPTED(Category.WORKLOAD, 14),
     QUARANTINED(Category.WORKLOAD, 9),
     DEPLOY_FAILED(Category.WORKLOAD, 8),
     CRASH_LOOP(Category.WORKLOAD, 8),
@@ -30,7 +32,7 @@ public enum ProblemKind {
     /** What the subject of a problem is. */
     public enum Category {
         NODE,
-        /** A stack or a service. */
+        /** A stack, a service or a network. */
         WORKLOAD,
         VOLUME,
         BACKUP,

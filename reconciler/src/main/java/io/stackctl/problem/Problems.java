@@ -43,6 +43,7 @@ public final class Problems {
         StandbyProblems.find(state, now, found);
         found.active.replaceAll(new Reboots(state, now)::escalateIfOverdue);
         BackupProblems.findUncovered(state, found);
+        ExposureProblems.find(state, found);
         ExpiryProblems.find(state, now, wallTime, found);
         return found;
     }
@@ -78,7 +79,8 @@ public final class Problems {
                 "services, volumes and backups are not checked because of an internal error: " + cause,
                 Remedy.of("report the bug; the leader's log has the stack trace")));
         for (ProblemKind kind : ProblemKind.values()) {
-            if (kind.category() != ProblemKind.Category.NODE && kind != ProblemKind.QUARANTINED) {
+            boolean checked = kind.category() == ProblemKind.Category.NODE && kind != ProblemKind.FIREWALL_BYPASSED;
+            if (!checked && kind != ProblemKind.QUARANTINED) {
                 found.undecided.add(kind);
             }
         }

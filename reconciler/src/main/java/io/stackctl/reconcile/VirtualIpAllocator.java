@@ -50,7 +50,7 @@ final class VirtualIpAllocator {
                 .filter(attachment -> spec.endpointMode() == EndpointMode.VIP
                         && !draft.networks().needsNoAddress(attachment))
                 .map(attachment -> draft.networks().find(attachment.network()))
-                .filter(network -> network.map(found -> VxlanIds.spansNodes(found)
+                .filter(network -> network.map(found -> found.spec().spansNodes()
                                 && !service.addresses().containsKey(found.id()))
                         .orElse(true));
     }

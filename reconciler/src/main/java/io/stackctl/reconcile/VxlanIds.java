@@ -4,6 +4,7 @@ import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.DataPath;
 import io.stackctl.cluster.Network;
+import io.stackctl.cluster.NetworkEncryption;
 import io.stackctl.cluster.Vxlan;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -23,21 +24,13 @@ final class VxlanIds {
             if (network.vxlan().isEmpty()
                     && !network.removing()
                     && network.subnet().isPresent()
-                    && spansNodes(network)
+                    && network.spec().spansNodes()
                     && draft.reconciles(network.stack())) {
                 findFreeId(draft.state())
                         .ifPresent(id ->
                                 draft.put(new Change.PutNetwork(network.with(newVxlan(draft.state(), network, id)))));
             }
         }
-    }
-
-    /** Whether networks with this driver span nodes. */
-    static boolean spansNodes(Network network) {
-        return switch (network.spec().driver()) {
-            case "", "overlay", "bridge" -> true;
-            default -> false;
-        };
     }
 
     /**
@@ -64,7 +57,7 @@ final class VxlanIds {
     }
 
     private static Vxlan newVxlan(ClusterState state, Network network, int id) {
-        boolean encrypted = state.settings().encrypts() && network.spec().encrypted();
+        boolean encrypted = NetworkEncryption.ofNew(state, network.spec());
         return new Vxlan(id, mtu(state, encrypted ? Vxlan.WIREGUARD_OVERHEAD : 0), encrypted);
     }
 

@@ -2,8 +2,8 @@ package io.stackctl.schedule;
 
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Network;
+import io.stackctl.cluster.NetworkEncryption;
 import io.stackctl.cluster.NetworkId;
-import io.stackctl.cluster.Vxlan;
 import io.stackctl.cluster.format.Feature;
 import io.stackctl.option.LabelSetting;
 import io.stackctl.spec.ContainerSpec;
@@ -71,9 +71,7 @@ public record Demand(
         return state.networks()
                 .values()
                 .filter(network -> !network.removing())
-                .filter(network -> network.vxlan()
-                        .map(Vxlan::encrypted)
-                        .orElse(state.settings().encrypts() && network.spec().encrypted()))
+                .filter(network -> NetworkEncryption.of(state, network))
                 .toList();
     }
 

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * A network that a stack owns.
@@ -25,8 +26,8 @@ public record NetworkSpec(
     /** The network over which published ports reach services that have no other network. */
     public static final String INGRESS = "ingress";
 
-    /** The driver option that enables encryption, as in Docker. Only its presence matters, not its value. */
-    private static final String ENCRYPTED = "encrypted";
+    /** The driver option that enables encryption, as in Docker. Docker ignores its value. */
+    public static final String ENCRYPTED = "encrypted";
 
     /** An address pool. {@code range} restricts which of its addresses are allocated. */
     public record Pool(Subnet subnet, Optional<Ipv4Address> gateway, Optional<Subnet> range) {}
@@ -58,12 +59,27 @@ public record NetworkSpec(
         return new NetworkSpec(name, driver, driverOptions, internal, attachable, labels, pools);
     }
 
-    /** Whether the network's traffic between nodes must be encrypted. */
+    /** Whether networks with this driver span nodes. */
+    public boolean spansNodes() {
+        return switch (driver) {
+            case "", "overlay", "bridge" -> true;
+            default -> false;
+        };
+    }
+
+    /** Whether the spec has the option, with any value. {@code NetworkEncryption} decides what is encrypted. */
     public boolean encrypted() {
-        return driverOptions.containsKey(ENCRYPTED)
-                && switch (driver) {
-                    case "", "overlay", "bridge" -> true;
-                    default -> false;
-                };
+        return driverOptions.containsKey(ENCRYPTED) && spansNodes();
+    }
+
+    /** Whether the spec asks for plain text. */
+    public boolean declinesEncryption() {
+        return "false".equalsIgnoreCase(driverOptions.get(ENCRYPTED));
+    }
+
+    public NetworkSpec withoutEncryptionOption() {
+        var options = new TreeMap<>(driverOptions);
+        options.remove(ENCRYPTED);
+        return new NetworkSpec(name, driver, options, internal, attachable, labels, pools, ipv6);
     }
 }

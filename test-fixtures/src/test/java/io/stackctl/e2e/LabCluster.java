@@ -302,10 +302,21 @@ public final class LabCluster implements AutoCloseable {
                 .forEach(node -> leader.good("node", "update", "--availability", "active", node.id()));
         awaitWhole();
         stacks(leader()).forEach(stack -> leader().good("rm", stack));
+        awaitNoBypassedFirewall(leader());
         Await.until(
                 "no container is left",
                 LIMIT,
                 () -> members.stream().allMatch(member -> member.tasksRunning().isEmpty()));
+    }
+
+    /** A node describes itself only now and then, and the firewall of an earlier test would make new ports hazards. */
+    private void awaitNoBypassedFirewall(Member leader) {
+        var inspect = new ArrayList<>(List.of("node", "inspect", "--pretty"));
+        nodes(leader).values().forEach(node -> inspect.add(node.id()));
+        Await.until(
+                "no node reports a bypassed firewall",
+                LIMIT,
+                () -> !leader.run(inspect.toArray(String[]::new)).out().contains("bypassing the host's firewall"));
     }
 
     /** Copies the daemons' logs to {@code target/lab}, because they are deleted with the lab. */

@@ -45,6 +45,29 @@ public final class ClientPathFile {
         return cached.orElseThrow();
     }
 
+    /** Stores the operator's choice. Choosing nftables while the host has a firewall says that the bypass is intended. */
+    public void choose(ClientPath path) throws IOException {
+        choose(path, IncomingFilter.find().ipv4().isPresent());
+    }
+
+    synchronized void choose(ClientPath path, boolean hasFirewall) throws IOException {
+        set(path);
+        if (path == ClientPath.NFTABLES && hasFirewall) {
+            DurableFiles.replace(bypassMarker(), new byte[0]);
+        } else {
+            Files.deleteIfExists(bypassMarker());
+        }
+    }
+
+    boolean isBypassChosen() {
+        return Files.exists(bypassMarker());
+    }
+
+    /** A file of its own, because older daemons must still read the mode. */
+    private Path bypassMarker() {
+        return file.resolveSibling(file.getFileName() + "-bypass");
+    }
+
     public synchronized void set(ClientPath path) throws IOException {
         Files.createDirectories(file.toAbsolutePath().getParent());
         DurableFiles.replace(file, (path.text() + System.lineSeparator()).getBytes(StandardCharsets.UTF_8));

@@ -122,6 +122,7 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
                         .map(path -> path.with(
                                 (firewallRoutesClients() ? ClientPath.NFTABLES : ClientPath.PROXY).text(),
                                 incomingFilter()))
+                        .map(path -> path.withBypassChosen(clientPath.isBypassChosen()))
                 : Optional.empty();
     }
 

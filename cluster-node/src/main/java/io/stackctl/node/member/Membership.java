@@ -225,7 +225,7 @@ public final class Membership implements AutoCloseable {
         agent.conditions()
                 .watch(
                         NodeCondition.Kind.OVERLAY,
-                        new OverlayCheck(agent::transit, identity.address().port()));
+                        new OverlayCheck(agent::transit, identity.address().port(), network::respondsEncrypted));
         agent.onRemoved(() -> changes.onRemoved(identity.node()));
         var control = manager.map(ManagerRole::control);
         var listener = new CertificateChangeListener(

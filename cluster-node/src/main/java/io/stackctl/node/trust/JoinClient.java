@@ -43,6 +43,8 @@ public final class JoinClient {
      *
      * @param address the advertise address; without a host, the manager uses the connection's source address
      * @param expiredCertificate the expired certificate of a node that rejoins with its old identity
+     * @param dataPathAddress the address for overlay traffic; empty for the advertised one
+     * @param accepted the tokens of the hazards that the operator accepts
      */
     public record JoinParameters(
             String requestId,
@@ -50,15 +52,17 @@ public final class JoinClient {
             NodeAvailabilityMessage availability,
             String hostname,
             String address,
-            Optional<NodeCertificate> expiredCertificate) {
-        /** Creates the request of a host that is not a node yet. */
+            Optional<NodeCertificate> expiredCertificate,
+            String dataPathAddress,
+            List<String> accepted) {
+        /** Creates the request of a host that is not a node yet, has one address, and accepts no hazard. */
         public JoinParameters(
                 String requestId,
                 JoinToken token,
                 NodeAvailabilityMessage availability,
                 String hostname,
                 String address) {
-            this(requestId, token, availability, hostname, address, Optional.empty());
+            this(requestId, token, availability, hostname, address, Optional.empty(), "", List.of());
         }
     }
 
@@ -229,6 +233,8 @@ public final class JoinClient {
                 .setAvailability(parameters.availability)
                 .setHostname(parameters.hostname)
                 .setAddress(parameters.address)
+                .setDataPathAddress(parameters.dataPathAddress)
+                .addAllAccept(parameters.accepted)
                 .setHeapBytes(Runtime.getRuntime().maxMemory());
         parameters
                 .expiredCertificate

@@ -49,6 +49,7 @@ import io.stackctl.node.control.session.UpdatePermits;
 import io.stackctl.node.store.LogFormat;
 import io.stackctl.node.trust.Authority;
 import io.stackctl.node.volume.manager.VolumeDiscovery;
+import io.stackctl.plan.Consent;
 import io.stackctl.reconcile.Memo;
 import io.stackctl.reconcile.Reconciler;
 import io.stackctl.spec.Subnet;
@@ -209,7 +210,9 @@ public final class ControlPlaneFixture implements AutoCloseable {
                 Node.Availability.ACTIVE,
                 id,
                 "192.0.2.2:2377",
-                0);
+                0,
+                "",
+                Consent.NONE);
         var _ = Replies.await(loop.submit(join));
     }
 

@@ -23,4 +23,18 @@ class ClientPathFileTest {
             assertThat(new ClientPathFile(file).get()).isEqualTo(path);
         }
     }
+
+    @Test
+    void onlyChoosingNftablesBehindAFirewallConfirmsTheBypass() throws IOException {
+        var file = directory.resolve("agent/published-ports");
+        new ClientPathFile(file).choose(ClientPath.NFTABLES, false);
+        assertThat(new ClientPathFile(file).isBypassChosen()).isFalse();
+
+        new ClientPathFile(file).choose(ClientPath.NFTABLES, true);
+        assertThat(new ClientPathFile(file).isBypassChosen()).isTrue();
+        assertThat(file).content().isEqualTo("nftables\n");
+
+        new ClientPathFile(file).choose(ClientPath.PROXY, true);
+        assertThat(new ClientPathFile(file).isBypassChosen()).isFalse();
+    }
 }

@@ -80,6 +80,8 @@ public enum Feature {
     DRAINED_SERVERS(13),
     /** A manager accepts temporary secrets, configs and uploads for a one-off service, and removes them afterward. */
     RUN_CONTENTS(13),
+    /** New networks are encrypted if a node has a public address, unless their option says {@code false}. */
+    DEFAULT_ENCRYPTION(14),
     /** The manager refuses a change with a hazard that was not accepted. */
     HAZARDS(14),
     /** Older managers let only an admin delete a volume. */

@@ -20,7 +20,8 @@ public final class NetworkCodec {
                 .setId(network.id().value())
                 .setSpec(NetworkSpecCodec.toMessage(network.spec()))
                 .setCreatedAt(Scalars.toMessage(network.createdAt()))
-                .setRemoving(network.removing());
+                .setRemoving(network.removing())
+                .setExposed(network.exposed());
         network.stack().ifPresent(stack -> message.setStack(stack.value()));
         network.subnet().map(Scalars::toMessage).ifPresent(message::setSubnet);
         network.gateways()
@@ -57,7 +58,8 @@ public final class NetworkCodec {
                         message.getRangesList(),
                         row -> new NodeId(row.getNode()),
                         row -> Scalars.fromMessage(row.getRange())),
-                Decoding.when(message.hasIpv6(), message.getIpv6(), Scalars::fromMessage));
+                Decoding.when(message.hasIpv6(), message.getIpv6(), Scalars::fromMessage),
+                message.getExposed());
     }
 
     static VxlanMessage vxlan(Vxlan vxlan) {

@@ -155,6 +155,7 @@ public final class NodeCodec {
                         .setPorts(path.ports())
                         .setFilter(path.filter())
                         .setWireguardKey(path.wireguardKey())
+                        .setBypassChosen(path.bypassChosen())
                         .setIpv6(path.ipv6())
                         .setIpv6Obstacle(path.ipv6Obstacle())));
         if (!description.networks().equals(HostNetworks.NONE)) {
@@ -193,7 +194,8 @@ public final class NodeCodec {
                                 path.getFilter(),
                                 path.getWireguardKey(),
                                 path.getIpv6(),
-                                path.getIpv6Obstacle())),
+                                path.getIpv6Obstacle(),
+                                path.getBypassChosen())),
                 message.getServiceAddresses(),
                 networks(message.getNetworks()),
                 Decoding.each(

@@ -36,10 +36,11 @@ public final class NetworkClient {
     /** The ID of a created network, and any warnings for the user. */
     public record CreateResult(String id, List<String> warnings) {}
 
-    public CreateResult create(NetworkSpec spec) throws ClusterException, InterruptedException {
+    public CreateResult create(NetworkSpec spec, List<String> accepted) throws ClusterException, InterruptedException {
         var request = CreateNetworkRequest.newBuilder()
                 .setRequestId(UUID.randomUUID().toString())
                 .setSpec(NetworkSpecCodec.toMessage(spec))
+                .addAllAccept(accepted)
                 .build();
         return Calls.withRetries(() -> {
             var reply = control().createNetwork(request);

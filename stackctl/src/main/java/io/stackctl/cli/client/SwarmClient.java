@@ -58,7 +58,8 @@ public final class SwarmClient {
             String advertiseAddress,
             String listenAddress,
             String availability,
-            String dataPathAddress) {
+            String dataPathAddress,
+            List<String> accepted) {
         /** Omits the secret token. */
         @Override
         public String toString() {
@@ -178,6 +179,7 @@ public final class SwarmClient {
                 .setListenAddress(join.listenAddress())
                 .setDataPathAddress(join.dataPathAddress())
                 .setAvailability(join.availability())
+                .addAllAccept(join.accepted())
                 .build();
         return Calls.once(() -> {
             var reply = DaemonGrpc.newBlockingStub(channel)

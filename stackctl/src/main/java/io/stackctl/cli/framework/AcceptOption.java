@@ -15,8 +15,8 @@ public final class AcceptOption {
     private static final int MAX_QUESTIONS = 5;
 
     /** A request that changes nothing if it fails with a hazard. */
-    public interface Attempt<T> {
-        T run(List<String> accepted) throws Exception;
+    public interface Attempt<T, E extends Exception> {
+        T run(List<String> accepted) throws E, CommandException, ClusterException, InterruptedException;
     }
 
     @Option(
@@ -30,12 +30,14 @@ public final class AcceptOption {
     }
 
     /** Runs the attempt, and runs it again if a person accepts its hazards. Otherwise a hazard exits with code 8. */
-    public <T> T submit(CommandContext context, Attempt<T> attempt) throws Exception {
+    public <T, E extends Exception> T submit(CommandContext context, Attempt<T, E> attempt)
+            throws E, CommandException, ClusterException, InterruptedException {
         return submit(context, "nothing was changed", attempt);
     }
 
     /** Like {@link #submit(CommandContext, Attempt)}. {@code effect} says what a refusal leaves as it is. */
-    public <T> T submit(CommandContext context, String effect, Attempt<T> attempt) throws Exception {
+    public <T, E extends Exception> T submit(CommandContext context, String effect, Attempt<T, E> attempt)
+            throws E, CommandException, ClusterException, InterruptedException {
         var accepted = new ArrayList<>(tokens);
         for (int questions = 0; ; questions++) {
             try {

@@ -75,11 +75,12 @@ public final class NodeDetails {
                     .append(node.id().value().equals(nodes.leader()) ? "Yes" : "No")
                     .append('\n');
         }
-        describe(text, node.description());
+        describe(text, node);
         return text.toString();
     }
 
-    private static void describe(StringBuilder text, Node.Description description) {
+    private static void describe(StringBuilder text, Node node) {
+        Node.Description description = node.description();
         text.append("Platform:\n Operating System:\t")
                 .append(description.platform().os())
                 .append('\n');
@@ -97,6 +98,7 @@ public final class NodeDetails {
                 .filter(path -> !path.ports().isEmpty())
                 .ifPresent(path -> text.append("Published Ports:\tvia ")
                         .append(path.ports())
+                        .append(node.bypassesFirewall() ? ", bypassing the host's firewall" : "")
                         .append('\n'));
         description.engine().ifPresent(engine -> {
             plugins(text, engine.plugins());

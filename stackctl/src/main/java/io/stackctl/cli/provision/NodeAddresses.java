@@ -94,10 +94,8 @@ final class NodeAddresses {
                 + "; do\n    ufw allow proto tcp from $node to any port 2377; ufw allow proto udp from $node to any port 4788,4789\n  done";
     }
 
-    static boolean isPublic(String address) {
-        return Ipv4Address.parse(address)
-                .filter(ip -> PRIVATE_RANGES.stream().noneMatch(range -> range.contains(ip)))
-                .isPresent();
+    private static boolean isPrivate(Ipv4Address address) {
+        return PRIVATE_RANGES.stream().anyMatch(range -> range.contains(address));
     }
 
     /**
@@ -107,7 +105,7 @@ final class NodeAddresses {
     private static List<List<String>> privateNetworks(List<Host> hosts) {
         var first = hosts.getFirst().facts();
         return first.addresses().stream()
-                .filter(address -> !isPublic(address.ip().toString()))
+                .filter(address -> isPrivate(address.ip()))
                 .sorted(Comparator.comparing(address -> address.interfaceName().equals(first.defaultRouteInterface())))
                 .map(address -> hosts.stream()
                         .flatMap(host -> addressInSameNetwork(host, address).stream())

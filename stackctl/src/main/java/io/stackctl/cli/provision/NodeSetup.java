@@ -4,11 +4,14 @@ import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.SwarmClient;
 import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.client.connection.HostAddress;
+import io.stackctl.cli.framework.AcceptOption;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
+import io.stackctl.cli.framework.ExitCode;
 import io.stackctl.cli.framework.NamedContexts;
 import io.stackctl.cli.provision.SetupPlan.Target;
 import io.stackctl.cluster.Node;
+import io.stackctl.plan.PlainTextHazards;
 import io.stackctl.wire.proto.InitClusterRequest;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,6 +33,7 @@ public record NodeSetup(
         PackageOptions packages,
         PlanOptions approval,
         FirewallOptions firewall,
+        AcceptOption accept,
         String networkInterface) {
     /** The defaults of {@code swarm init}. */
     private static final int POOL_PREFIX = 24;
@@ -91,7 +95,7 @@ public record NodeSetup(
                 // The cluster exists, so the context is no longer pending.
                 contexts.replace(contexts.find(name), Optional.empty());
                 for (var target : plan.targets()) {
-                    join(cluster, target);
+                    join(cluster, target, restore.isPresent());
                 }
             }
         } catch (CommandException | ClusterException failure) {
@@ -164,7 +168,7 @@ public record NodeSetup(
         try {
             prepare(plan);
             for (var target : plan.targets()) {
-                join(cluster, target);
+                join(cluster, target, false);
             }
         } catch (CommandException | ClusterException failure) {
             throw resumableError(failure);
@@ -245,7 +249,8 @@ public record NodeSetup(
                 .build());
     }
 
-    private void join(ClusterClient cluster, Target target)
+    /** The hosts of a restored cluster replace dead servers, which no hazard may block. */
+    private void join(ClusterClient cluster, Target target, boolean isRestore)
             throws CommandException, ClusterException, InterruptedException {
         var host = target.host();
         var replacement = target.replacement();
@@ -258,8 +263,20 @@ public record NodeSetup(
                 var token = cluster.swarm().joinToken(target.role(), false).token();
                 var managers = ExistingCluster.managersOf(cluster.nodes());
                 var availability = replacement.map(Replacement::availability).orElse("active");
-                daemon.swarm()
-                        .join(new SwarmClient.Join(token, managers, target.address(), "", availability, ""))
+                List<String> implied =
+                        List.of(PlainTextHazards.token(host.facts().hostname()));
+                accept.submit(
+                                context,
+                                host.name() + " has stackctl installed, but did not join",
+                                accepted -> daemon.swarm()
+                                        .join(new SwarmClient.Join(
+                                                token,
+                                                managers,
+                                                target.address(),
+                                                "",
+                                                availability,
+                                                "",
+                                                isRestore ? implied : accepted)))
                         .warnings()
                         .forEach(warning -> context.printNotice(host.name() + ": WARNING: " + warning));
             }
@@ -279,6 +296,9 @@ public record NodeSetup(
     }
 
     private static CommandException resumableError(Exception cause) {
+        if (cause instanceof CommandException refusal && refusal.code() == ExitCode.HAZARD) {
+            return refusal;
+        }
         return CommandException.error(
                 cause.getMessage() + "\nCorrect this and run the same command again; it continues where it stopped.");
     }

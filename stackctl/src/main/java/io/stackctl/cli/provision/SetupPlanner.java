@@ -129,15 +129,10 @@ record SetupPlanner(NodeSetup setup, List<Host> hosts, ExistingCluster cluster, 
             return problems.warnings();
         }
         var notes = new ArrayList<String>();
-        boolean hasSeveralNodes = allAddresses.size() > 1;
-        if (hasSeveralNodes) {
+        if (allAddresses.size() > 1) {
             notes.addAll(nodeFirewallAdvice(added, allAddresses, peers));
         }
         notes.addAll(setup.firewall().advice(newHosts, cluster.publishedPorts()));
-        if (hasSeveralNodes && added.stream().anyMatch(NodeAddresses::isPublic)) {
-            notes.add(
-                    "WARNING: the nodes use public addresses. Container traffic between them is encrypted only on networks with the encrypted option.");
-        }
         notes.addAll(problems.warnings());
         return notes;
     }

@@ -9,6 +9,7 @@ import io.grpc.stub.StreamObserver;
 import io.stackctl.cli.Stackctl;
 import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.connection.HostAddress;
+import io.stackctl.cli.framework.AcceptOption;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.framework.GlobalOptions;
@@ -158,7 +159,7 @@ final class FakeHosts implements AutoCloseable {
     }
 
     NodeSetup setup() {
-        return new NodeSetup(context, logins(), packages, approval, firewall, "");
+        return new NodeSetup(context, logins(), packages, approval, firewall, new AcceptOption(), "");
     }
 
     /** Adds a worker, and returns the output. */

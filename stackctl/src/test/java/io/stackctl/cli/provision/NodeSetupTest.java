@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stackctl.cli.Samples;
+import io.stackctl.cli.framework.AcceptOption;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.framework.NamedContexts;
 import io.stackctl.cluster.Node;
@@ -43,7 +44,14 @@ class NodeSetupTest {
     }
 
     private NodeSetup setup(String device) {
-        return new NodeSetup(hosts.context, hosts.logins(), hosts.packages, hosts.approval, hosts.firewall, device);
+        return new NodeSetup(
+                hosts.context,
+                hosts.logins(),
+                hosts.packages,
+                hosts.approval,
+                hosts.firewall,
+                new AcceptOption(),
+                device);
     }
 
     private boolean create(String... names) throws Exception {
@@ -116,7 +124,7 @@ class NodeSetupTest {
 
         hosts.host("a").ufw = false;
         hosts.host("b").addresses = List.of("eth0 192.0.2.2/24");
-        assertThat(hosts.add("b", "")).contains("between all nodes", "WARNING: the nodes use public addresses");
+        assertThat(hosts.add("b", "")).contains("between all nodes", "4788/udp");
     }
 
     @Test
@@ -131,7 +139,9 @@ class NodeSetupTest {
         assertRefused("a: cannot reach 10.1.0.3:2377", "ufw allow");
         setup("eth0").create("prod", SshSessions.parse(List.of("a", "b", "c")));
         assertThat(hosts.changes).endsWith("join MANAGER 192.0.2.3");
-        assertThat(hosts.output.toString(StandardCharsets.UTF_8)).contains("WARNING: the nodes use public addresses");
+        assertThat(hosts.output.toString(StandardCharsets.UTF_8))
+                .contains("4788/udp")
+                .doesNotContain("WARNING");
     }
 
     @ParameterizedTest

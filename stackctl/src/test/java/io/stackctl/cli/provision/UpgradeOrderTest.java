@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stackctl.cli.Samples;
+import io.stackctl.cli.framework.AcceptOption;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cluster.Node;
 import io.stackctl.fixtures.PrintedCommand;
@@ -27,7 +28,8 @@ class UpgradeOrderTest {
     @BeforeEach
     void start(@TempDir Path directory) throws Exception {
         hosts = new FakeHosts(directory);
-        var setup = new NodeSetup(hosts.context, hosts.logins(), hosts.packages, hosts.approval, hosts.firewall, "");
+        var setup = new NodeSetup(
+                hosts.context, hosts.logins(), hosts.packages, hosts.approval, hosts.firewall, new AcceptOption(), "");
         setup.create("prod", SshSessions.parse(List.of("a", "b", "c")));
         try (var cluster = hosts.context.connect()) {
             setup.add(cluster, SshSessions.parse(List.of("d")), Node.Role.WORKER, hosts.replace);

@@ -9,10 +9,11 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.util.List;
+import java.util.ArrayList;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiPredicate;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -27,36 +28,47 @@ public final class OverlayCheck implements ConditionCheck {
     private final Supplier<Optional<Transit>> transit;
     private final BiPredicate<Ipv4Address, Ipv4Address> respondsThroughTunnel;
     private final Predicate<String> daemonListens;
+    private final Function<Ipv4Address, Optional<Boolean>> respondsEncrypted;
 
     /**
      * @param transit the node's view of the transit network; empty while it has none
      * @param daemonPort the port on which other nodes' daemons are expected to listen
+     * @param respondsEncrypted whether a node responds through WireGuard; empty if it shares no encrypted network
      */
-    public OverlayCheck(Supplier<Optional<Transit>> transit, int daemonPort) {
+    public OverlayCheck(
+            Supplier<Optional<Transit>> transit,
+            int daemonPort,
+            Function<Ipv4Address, Optional<Boolean>> respondsEncrypted) {
         this(
                 transit,
                 OverlayCheck::responds,
-                host -> ProbeResult.probe(new PeerAddress(host, daemonPort)) == ProbeResult.OPENED);
+                host -> ProbeResult.probe(new PeerAddress(host, daemonPort)) == ProbeResult.OPENED,
+                respondsEncrypted);
     }
 
     OverlayCheck(
             Supplier<Optional<Transit>> transit,
             BiPredicate<Ipv4Address, Ipv4Address> respondsThroughTunnel,
-            Predicate<String> daemonListens) {
+            Predicate<String> daemonListens,
+            Function<Ipv4Address, Optional<Boolean>> respondsEncrypted) {
         this.transit = transit;
         this.respondsThroughTunnel = respondsThroughTunnel;
         this.daemonListens = daemonListens;
+        this.respondsEncrypted = respondsEncrypted;
     }
 
     @Override
     public Optional<String> problem() throws IOException {
         var network = transit.get();
-        var others = network.map(OverlayCheck::neighbors).orElse(List.of());
+        var others = network.stream()
+                .flatMap(OverlayCheck::neighbors)
+                .limit(ConditionLimits.OVERLAY_NEIGHBORS)
+                .toList();
         if (others.isEmpty()
                 || others.stream()
                         .anyMatch(other ->
                                 respondsThroughTunnel.test(network.get().own(), other.getKey()))) {
-            return Optional.empty();
+            return network.flatMap(this::wireguardProblem);
         }
         // Blame the tunnel only if a daemon responds outside it. A host that is off or still booting also fails the
         // probe, and is probed until the leader marks it down.
@@ -70,17 +82,33 @@ public final class OverlayCheck implements ConditionCheck {
                         + "run `stackctl doctor` on a manager for the remedy");
     }
 
+    /** Blames the port only if no peer responds, although one of them does on the unencrypted tunnel. */
+    private Optional<String> wireguardProblem(Transit network) {
+        var silent = new ArrayList<Ipv4Address>();
+        var others = neighbors(network).map(Map.Entry::getKey).iterator();
+        while (others.hasNext() && silent.size() < ConditionLimits.OVERLAY_NEIGHBORS) {
+            Ipv4Address other = others.next();
+            Optional<Boolean> responds = respondsEncrypted.apply(other);
+            if (responds.orElse(false)) {
+                return Optional.empty();
+            }
+            responds.ifPresent(_ -> silent.add(other));
+        }
+        return silent.stream().anyMatch(other -> respondsThroughTunnel.test(network.own(), other))
+                ? Optional.of("other nodes do not respond on encrypted networks; open UDP port "
+                        + network.wireguardPort() + " between all nodes")
+                : Optional.empty();
+    }
+
     /** The next nodes in address order, so that each node is probed by about one other. */
-    private static List<Map.Entry<Ipv4Address, String>> neighbors(Transit transit) {
+    private static Stream<Map.Entry<Ipv4Address, String>> neighbors(Transit transit) {
         var nodes = transit.nodes();
         var ownHost = nodes.get(transit.own());
         return Stream.concat(
                         nodes.tailMap(transit.own()).entrySet().stream(),
                         nodes.headMap(transit.own()).entrySet().stream())
                 .filter(other -> ownHost != null && !other.getValue().equals(ownHost))
-                .filter(other -> !transit.down().contains(other.getKey()))
-                .limit(ConditionLimits.OVERLAY_NEIGHBORS)
-                .toList();
+                .filter(other -> !transit.down().contains(other.getKey()));
     }
 
     /** A refused connection counts as a response. It comes from the other host's kernel, so its daemon need not run. */

@@ -8,6 +8,7 @@ import io.stackctl.node.control.request.Lookup;
 import io.stackctl.node.control.request.NetworkRequests;
 import io.stackctl.node.control.rpc.Replies;
 import io.stackctl.node.trust.Principal;
+import io.stackctl.plan.Consent;
 import io.stackctl.plan.NetworkPlans;
 import io.stackctl.wire.DecodeException;
 import io.stackctl.wire.NetworkSpecCodec;
@@ -33,7 +34,8 @@ final class NetworkCalls {
     CreateNetworkReply create(CreateNetworkRequest message)
             throws StatusException, DecodeException, InterruptedException {
         var spec = NetworkSpecCodec.fromMessage(message.getSpec());
-        var request = new NetworkRequests.Create(new RequestId(message.getRequestId()), spec);
+        var request = new NetworkRequests.Create(
+                new RequestId(message.getRequestId()), spec, new Consent(message.getAcceptList(), ""));
         var created = parts.submit(request, message.getPartOfStack());
         var id = created.or(() -> Lookup.network(publisher.state(), spec.name())
                 .map(network -> network.id().value()));

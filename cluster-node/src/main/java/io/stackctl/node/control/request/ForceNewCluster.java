@@ -5,6 +5,7 @@ import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.PlainNetworks;
 import io.stackctl.cluster.RequestId;
 import io.stackctl.node.control.loop.Request;
 import java.time.Instant;
@@ -43,6 +44,7 @@ public record ForceNewCluster(RequestId id, NodeId survivor) implements Request<
         }
         if (!removed.isEmpty()) {
             changes.add(new Change.PutSettings(settings));
+            changes.addAll(PlainNetworks.recordExposure(state));
         }
         return changes;
     }

@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Refuses a change whose hazards are not all accepted, and records in the stack who accepted them. It is open while a
@@ -30,6 +31,15 @@ public record HazardGate(ClusterState before, Request.Context context, Consent c
 
     /** Returns the change or its refusal. The history of the named stack, if it exists, records the consent. */
     public <T> Request.Planned<T> pass(Request.Planned.Accepted<T> planned, List<Hazard> found, String stack) {
+        return pass(planned, found, stack, HazardText::withLabel);
+    }
+
+    /** {@code text} describes the hazards to a client that can only show a message, and says how it accepts them. */
+    <T> Request.Planned<T> pass(
+            Request.Planned.Accepted<T> planned,
+            List<Hazard> found,
+            String stack,
+            Function<List<Hazard>, List<String>> text) {
         List<Hazard> hazards = found.stream()
                 .filter(hazard -> !context.disproven().contains(hazard.token()))
                 .toList();
@@ -39,13 +49,12 @@ public record HazardGate(ClusterState before, Request.Context context, Consent c
         List<Hazard> unaccepted = consent.unaccepted(hazards);
         return unaccepted.isEmpty()
                 ? new Request.Planned.Accepted<>(withAcceptance(planned.changes(), hazards, stack), planned.reply())
-                : new Request.Planned.Refused<>(refusal(unaccepted));
+                : new Request.Planned.Refused<>(refusal(unaccepted, text));
     }
 
-    /** The message is for the clients that can only show it, which are those that accept with a label. */
-    private static RequestError refusal(List<Hazard> unaccepted) {
+    private static RequestError refusal(List<Hazard> unaccepted, Function<List<Hazard>, List<String>> text) {
         List<Hazard> listed = unaccepted.stream().limit(MAX_LISTED).toList();
-        String message = "refused; nothing was changed\n" + String.join("\n", HazardText.withLabel(listed));
+        String message = "refused; nothing was changed\n" + String.join("\n", text.apply(listed));
         return new RequestError(RequestError.Kind.HAZARD, message, List.of(), List.of(), listed);
     }
 

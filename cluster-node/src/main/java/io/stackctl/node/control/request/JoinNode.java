@@ -3,6 +3,7 @@ package io.stackctl.node.control.request;
 import io.stackctl.cluster.Answered;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.DataPath;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.RequestId;
@@ -10,8 +11,13 @@ import io.stackctl.node.control.loop.ContentBudget;
 import io.stackctl.node.control.loop.Request;
 import io.stackctl.node.control.loop.RequestError;
 import io.stackctl.node.limits.NodeLimits;
+import io.stackctl.plan.Consent;
+import io.stackctl.plan.Hazard;
+import io.stackctl.plan.HazardText;
+import io.stackctl.plan.PlainTextHazards;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Platform;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -20,6 +26,7 @@ import java.util.Optional;
  *
  * @param address the advertised address, as HOST:PORT
  * @param heapBytes see {@link Node.Description}
+ * @param dataPathAddress the address for overlay traffic; empty for the advertised one
  */
 public record JoinNode(
         RequestId id,
@@ -28,7 +35,9 @@ public record JoinNode(
         Node.Availability availability,
         String hostname,
         String address,
-        long heapBytes)
+        long heapBytes,
+        String dataPathAddress,
+        Consent consent)
         implements Request<Boolean> {
     @Override
     public String reason() {
@@ -65,7 +74,21 @@ public record JoinNode(
                 new Node.NodeStatus(Node.State.UNKNOWN, "", address),
                 context.now(),
                 context.now());
-        return new Planned.Accepted<>(List.of(new Change.PutNode(newNode)), _ -> true);
+        // Only the agent stores a data path, once it has found that the host supports one.
+        Node expected = newNode.with(description.with(Optional.of(new DataPath(dataPathAddress, 0))), context.now());
+        return new HazardGate(state, context, consent)
+                .pass(
+                        new Planned.Accepted<>(List.of(new Change.PutNode(newNode)), _ -> true),
+                        PlainTextHazards.ofJoin(state, expected),
+                        "",
+                        JoinNode::describe);
+    }
+
+    /** An older daemon shows this text, and cannot send a token. */
+    private static List<String> describe(List<Hazard> hazards) {
+        var lines = new ArrayList<>(HazardText.lines(hazards));
+        lines.add("  If this is intended, join with stackctl 2.0.0 or newer, and add: " + HazardText.options(hazards));
+        return lines;
     }
 
     @Override

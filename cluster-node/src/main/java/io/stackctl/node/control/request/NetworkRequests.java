@@ -6,7 +6,10 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.RequestId;
 import io.stackctl.node.control.loop.Request;
 import io.stackctl.node.control.loop.RequestError;
+import io.stackctl.plan.Consent;
+import io.stackctl.plan.HazardText;
 import io.stackctl.plan.NetworkPlans;
+import io.stackctl.plan.PlainTextHazards;
 import io.stackctl.plan.PlanContext;
 import io.stackctl.spec.DnsName;
 import io.stackctl.spec.NetworkSpec;
@@ -19,7 +22,12 @@ public final class NetworkRequests {
     private NetworkRequests() {}
 
     /** Creates a network. Returns its ID, or empty for a retry of a completed request. */
-    public record Create(RequestId id, NetworkSpec spec) implements Request<Optional<String>> {
+    public record Create(RequestId id, NetworkSpec spec, Consent consent) implements Request<Optional<String>> {
+        /** A request that accepts only the hazards in the network's label. */
+        public Create(RequestId id, NetworkSpec spec) {
+            this(id, spec, Consent.NONE);
+        }
+
         @Override
         public String reason() {
             return "create network " + spec.name();
@@ -38,8 +46,14 @@ public final class NetworkRequests {
                 case NetworkPlans.Outcome.Refused(var refusal) ->
                     new Planned.Refused<>(PlanRefusals.refusal(List.of(refusal)));
                 case NetworkPlans.Outcome.Accepted(var network, var changes) ->
-                    new Planned.Accepted<>(
-                            changes, _ -> Optional.of(network.id().value()));
+                    new HazardGate(state, context, consent.withLabelOf(spec))
+                            .pass(
+                                    new Planned.Accepted<>(
+                                            changes,
+                                            _ -> Optional.of(network.id().value())),
+                                    PlainTextHazards.ofNewNetworks(state, changes, state.with(changes)),
+                                    "",
+                                    hazards -> HazardText.withLabelOf("network", hazards));
             };
         }
 

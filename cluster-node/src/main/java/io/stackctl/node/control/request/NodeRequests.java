@@ -6,6 +6,7 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.NodesNamed;
+import io.stackctl.cluster.PlainNetworks;
 import io.stackctl.cluster.RequestId;
 import io.stackctl.cluster.Trust;
 import io.stackctl.node.control.loop.ContentBudget;
@@ -15,6 +16,7 @@ import io.stackctl.node.control.loop.RequestError;
 import io.stackctl.node.limits.DisasterRecoveryLimits;
 import io.stackctl.node.trust.TrustLimits;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -177,9 +179,10 @@ public final class NodeRequests {
             }
             var settings = state.settings()
                     .withRemovedNode(target.id(), context.now().plus(blockDuration(state, target)), context.now());
-            return new Planned.Accepted<>(
-                    List.of(new Change.RemoveNode(target.id()), new Change.PutSettings(settings)),
-                    _ -> target.id().value());
+            var changes = new ArrayList<Change>(
+                    List.of(new Change.RemoveNode(target.id()), new Change.PutSettings(settings)));
+            changes.addAll(PlainNetworks.recordExposure(state));
+            return new Planned.Accepted<>(changes, _ -> target.id().value());
         }
 
         /**

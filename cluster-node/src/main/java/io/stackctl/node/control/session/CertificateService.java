@@ -22,6 +22,7 @@ import io.stackctl.node.trust.JoinToken;
 import io.stackctl.node.trust.PeerAddress;
 import io.stackctl.node.trust.Readmission;
 import io.stackctl.node.trust.TrustException;
+import io.stackctl.plan.Consent;
 import io.stackctl.wire.DecodeException;
 import io.stackctl.wire.Nanos;
 import io.stackctl.wire.NodeCodec;
@@ -91,7 +92,9 @@ public final class CertificateService extends CertificateAuthorityGrpc.Certifica
                             availability(request),
                             Strings.truncate(request.getHostname(), NodeLimits.MAX_HOSTNAME_LENGTH),
                             address(request.getAddress(), Caller.host(Caller.current())),
-                            request.getHeapBytes())),
+                            request.getHeapBytes(),
+                            request.getDataPathAddress(),
+                            new Consent(request.getAcceptList(), ""))),
                     leader::remoteAddress);
             return certificates.issue(node, request.getSigningRequest().toByteArray());
         });

@@ -43,6 +43,11 @@ public final class Underlay {
         }
     }
 
+    /** Resolves an interface to its IPv4 address; empty if it has none. Returns an address as it is. */
+    public static String address(String addressOrInterface) {
+        return path(addressOrInterface, List.of()).map(DataPath::address).orElse("");
+    }
+
     /**
      * The MTU of the interface that carries traffic between nodes, which may be a VPN's.
      *

@@ -70,7 +70,8 @@ final class NetworkReads {
                 false,
                 assigned.tunnel().map(tunnel -> tunnel.vxlan()),
                 new TreeMap<>(),
-                assigned.ipv6());
+                assigned.ipv6(),
+                false);
     }
 
     List<Network> all() {

@@ -4,7 +4,9 @@ import static io.stackctl.node.member.ClusterInit.invalid;
 
 import io.grpc.Status;
 import io.grpc.StatusException;
+import io.grpc.StatusRuntimeException;
 import io.stackctl.cluster.Ids;
+import io.stackctl.node.dataplane.tunnel.Underlay;
 import io.stackctl.node.io.EventLoops;
 import io.stackctl.node.io.Host;
 import io.stackctl.node.member.ClusterInit;
@@ -22,8 +24,10 @@ import io.stackctl.node.trust.NodeCertificate;
 import io.stackctl.node.trust.PeerAddress;
 import io.stackctl.node.trust.TrustException;
 import io.stackctl.wire.NodeCodec;
+import io.stackctl.wire.ProblemTrailer;
 import io.stackctl.wire.proto.JoinClusterRequest;
 import io.stackctl.wire.proto.NodeAvailabilityMessage;
+import io.stackctl.wire.proto.ProblemKind;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -55,8 +59,15 @@ public final class ClusterJoin {
         var availability = NodeCodec.toMessage(ClusterInit.availability(request.getAvailability()));
         try {
             NodeEndpoint.checkAvailable(listen);
-            var parameters =
-                    new JoinClient.JoinParameters(ids.next(), token, availability, Host.name(), address.toString());
+            var parameters = new JoinClient.JoinParameters(
+                    ids.next(),
+                    token,
+                    availability,
+                    Host.name(),
+                    address.toString(),
+                    Optional.empty(),
+                    Underlay.address(dataPath),
+                    request.getAcceptList());
             var joined = new JoinClient(loops, InstantSource.system()).join(parameters, managers);
             var certificate = joined.credentials().certificate();
             var identity = new NodeIdentity(certificate.cluster(), certificate.node(), 1, listen, address, dataPath);
@@ -89,7 +100,9 @@ public final class ClusterJoin {
                     NodeAvailabilityMessage.NODE_AVAILABILITY_UNSPECIFIED,
                     Host.name(),
                     "",
-                    Optional.of(expired));
+                    Optional.of(expired),
+                    "",
+                    List.of());
             var joined = new JoinClient(loops, InstantSource.system()).join(parameters, managers);
             saveManagers(managers, joined.managers());
             files.write(joined.credentials());
@@ -101,11 +114,14 @@ public final class ClusterJoin {
         }
     }
 
+    /** Passes the manager's hazards on to the client, which can accept them. */
     private static StatusException refused(TrustException refused) {
+        boolean hasHazards = refused.getCause() instanceof StatusRuntimeException failure
+                && ProblemTrailer.kind(failure) == ProblemKind.PROBLEM_KIND_HAZARD;
         return Status.FAILED_PRECONDITION
                 .withDescription(refused.getMessage())
                 .withCause(refused)
-                .asException();
+                .asException(hasHazards ? Status.trailersFromThrowable(refused) : null);
     }
 
     /**

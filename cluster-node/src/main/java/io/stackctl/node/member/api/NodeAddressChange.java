@@ -99,7 +99,7 @@ public record NodeAddressChange(
             Files.deleteIfExists(DataFiles.seenAddress(config.dataDirectory()));
             Files.deleteIfExists(DataFiles.suspension(config.dataDirectory()));
             if (routingMode.isPresent()) {
-                new ClientPathFile(DataFiles.routingMode(config.dataDirectory())).set(routingMode.get());
+                new ClientPathFile(DataFiles.routingMode(config.dataDirectory())).choose(routingMode.get());
             }
         } catch (IOException failure) {
             throw new StoreException("cannot save the node's new settings: " + failure.getMessage(), failure);

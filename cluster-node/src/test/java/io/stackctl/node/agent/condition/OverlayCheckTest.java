@@ -9,6 +9,7 @@ import io.stackctl.view.Transit;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -22,12 +23,14 @@ class OverlayCheckTest {
     private final TreeSet<Ipv4Address> down = new TreeSet<>();
     private final List<Integer> probed = new ArrayList<>();
     private Set<Integer> reachable = Set.of();
+    private Map<Integer, Boolean> encrypted = Map.of();
     private boolean daemonsListen = true;
 
     private final OverlayCheck check = new OverlayCheck(
             () -> Optional.of(new Transit(new Ipv4Address(OWN), 4789, nodes, 16, down)),
             (_, other) -> probed.add(other.bits()) && reachable.contains(other.bits()),
-            _ -> daemonsListen);
+            _ -> daemonsListen,
+            other -> Optional.ofNullable(encrypted.get(other.bits())));
 
     @Test
     void aHealthyNodeProbesOnlyItsNextNeighbor() throws IOException {
@@ -61,6 +64,26 @@ class OverlayCheckTest {
         assertThat(check.problem().orElseThrow())
                 .contains("stackctl doctor", "checksums")
                 .hasSizeLessThanOrEqualTo(NodeCondition.MAX_MESSAGE_LENGTH);
+    }
+
+    @Test
+    void aClosedWireguardPortIsNamed() throws IOException {
+        join(100);
+        reachable = Set.of(3, 50);
+        encrypted = Map.of(50, false);
+
+        assertThat(check.problem().orElseThrow()).contains("encrypted networks", "open UDP port 4788");
+    }
+
+    @Test
+    void oneBrokenOrAbsentPeerDoesNotProveThatTheWireguardPortIsClosed() throws IOException {
+        join(4);
+        reachable = Set.of(3);
+        encrypted = Map.of(3, false, 4, true);
+        assertThat(check.problem()).isEmpty();
+
+        encrypted = Map.of(4, false);
+        assertThat(check.problem()).isEmpty();
     }
 
     @Test

@@ -18,6 +18,7 @@ import io.stackctl.node.control.loop.Request;
 import io.stackctl.node.control.request.JoinNode;
 import io.stackctl.node.control.request.NodeRequests;
 import io.stackctl.node.limits.NodeLimits;
+import io.stackctl.plan.Consent;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.NewService;
 import io.stackctl.spec.ServiceSpec;
@@ -53,7 +54,9 @@ class ClusterLimitsTest {
                 Node.Availability.ACTIVE,
                 "new",
                 "192.0.2.1:2377",
-                0);
+                0,
+                "",
+                Consent.NONE);
 
         assertThat(join.plan(FULL, new Request.Context(Instant.EPOCH, new RandomIds())))
                 .isInstanceOfSatisfying(

@@ -12,6 +12,7 @@ import io.stackctl.cluster.RequestId;
 import io.stackctl.cluster.StoredConfig;
 import io.stackctl.node.control.request.JoinNode;
 import io.stackctl.node.control.request.NodeRequests;
+import io.stackctl.plan.Consent;
 import io.stackctl.spec.ContentVersion;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Platform;
@@ -113,7 +114,9 @@ class ContentBudgetTest {
                         Node.Availability.ACTIVE,
                         "new",
                         "192.0.2.2:2377",
-                        4 << 20)
+                        4 << 20,
+                        "",
+                        Consent.NONE)
                 .plan(state, new Request.Context(Instant.EPOCH, new RandomIds()));
     }
 

@@ -212,7 +212,7 @@ public final class DoctorCommand implements Callable<Integer> {
             if (admin) {
                 findings.addAll(runAdminCheck("packets between containers", () -> connectivity(client, nodes)));
             }
-            findings.addAll(PublishedPortChecks.of(nodes.nodes()));
+            findings.addAll(PublishedPortChecks.of(nodes.nodes(), problems));
             var networks = client.networks().list();
             findings.addAll(OverlapChecks.of(nodes.nodes(), networks));
             var swarm = reply.getCluster();

@@ -40,6 +40,12 @@ public final class ProblemFindings {
         if (problem.kind() == ProblemKind.VOLUME_WAIT) {
             return "volumes";
         }
+        if (problem.kind() == ProblemKind.FIREWALL_BYPASSED) {
+            return PublishedPortChecks.CHECK;
+        }
+        if (problem.kind() == ProblemKind.NETWORK_UNENCRYPTED) {
+            return "network " + problem.subject();
+        }
         return switch (problem.kind().category()) {
             case NODE -> "node " + problem.subject();
             case WORKLOAD -> (problem.subject().equals(problem.stack()) ? "stack " : "service ") + problem.subject();

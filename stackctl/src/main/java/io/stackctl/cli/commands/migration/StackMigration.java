@@ -17,6 +17,7 @@ import io.stackctl.cli.wait.WaitOptions;
 import io.stackctl.cluster.Bytes;
 import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.reason.RevisionOrigin;
+import io.stackctl.plan.PlainTextHazards;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -74,7 +75,11 @@ final class StackMigration {
     private void createSharedObjects(ImportedStack imported, SortedMap<String, Bytes> secrets)
             throws ClusterException, InterruptedException {
         for (var network : imported.sharedNetworks()) {
-            client.networks().create(network).warnings().forEach(context::printNotice);
+            // A network that cannot be encrypted already carries plain text in the swarm.
+            client.networks()
+                    .create(network, List.of(PlainTextHazards.token(network.name())))
+                    .warnings()
+                    .forEach(context::printNotice);
         }
         for (var config : imported.configs().values()) {
             if (imported.sharedSecretsAndConfigs().contains(config.name())) {

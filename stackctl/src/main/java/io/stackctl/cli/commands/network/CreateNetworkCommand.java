@@ -2,6 +2,7 @@ package io.stackctl.cli.commands.network;
 
 import io.stackctl.cli.flags.FlagException;
 import io.stackctl.cli.flags.NetworkDraft;
+import io.stackctl.cli.framework.AcceptOption;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.framework.ExitCode;
@@ -80,11 +81,14 @@ public final class CreateNetworkCommand implements Callable<Integer> {
             names = {"-o", "--opt"},
             paramLabel = "KEY=VALUE",
             description = "Set driver-specific options, e.g. com.docker.network.driver.mtu=1400, or encrypted to "
-                    + "encrypt traffic between nodes")
+                    + "encrypt traffic between nodes even if no node has a public address")
     private List<String> options = new ArrayList<>();
 
     @Mixin
     private final UnsupportedNetworkOptions unsupported = new UnsupportedNetworkOptions();
+
+    @Mixin
+    private final AcceptOption accept = new AcceptOption();
 
     public CreateNetworkCommand(CommandContext context) {
         this.context = context;
@@ -100,7 +104,7 @@ public final class CreateNetworkCommand implements Callable<Integer> {
         }
         var spec = spec();
         try (var client = context.connect()) {
-            var created = client.networks().create(spec);
+            var created = accept.submit(context, accepted -> client.networks().create(spec, accepted));
             context.printLine(created.id());
             created.warnings().forEach(warning -> context.printNotice("WARNING: " + warning));
         }

@@ -1,6 +1,7 @@
 package io.stackctl.cli.commands.node;
 
 import io.stackctl.cli.commands.doctor.DoctorCommand;
+import io.stackctl.cli.framework.AcceptOption;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.ExitCode;
 import io.stackctl.cli.provision.FirewallOptions;
@@ -60,6 +61,9 @@ public final class AddNodesCommand implements Callable<Integer> {
     @Mixin
     private final PlanOptions approval = new PlanOptions();
 
+    @Mixin
+    private final AcceptOption accept = new AcceptOption();
+
     public AddNodesCommand(CommandContext context) {
         this.context = context;
     }
@@ -70,7 +74,7 @@ public final class AddNodesCommand implements Callable<Integer> {
         try (var cluster = context.connect();
                 var logins = new SshSessions(context)) {
             context.checkChangeOverSsh(cluster);
-            if (!new NodeSetup(context, logins, packages, approval, firewall, networkInterface)
+            if (!new NodeSetup(context, logins, packages, approval, firewall, accept, networkInterface)
                     .add(cluster, addresses, manager ? Node.Role.MANAGER : Node.Role.WORKER, replace)) {
                 return ExitCode.SUCCESS.number();
             }

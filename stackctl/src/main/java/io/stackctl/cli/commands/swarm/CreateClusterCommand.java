@@ -1,6 +1,7 @@
 package io.stackctl.cli.commands.swarm;
 
 import io.stackctl.cli.commands.doctor.DoctorCommand;
+import io.stackctl.cli.framework.AcceptOption;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.ExitCode;
 import io.stackctl.cli.provision.FirewallOptions;
@@ -56,6 +57,9 @@ public final class CreateClusterCommand implements Callable<Integer> {
     @Mixin
     private final PlanOptions approval = new PlanOptions();
 
+    @Mixin
+    private final AcceptOption accept = new AcceptOption();
+
     public CreateClusterCommand(CommandContext context) {
         this.context = context;
     }
@@ -63,7 +67,7 @@ public final class CreateClusterCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         try (var logins = new SshSessions(context)) {
-            if (!new NodeSetup(context, logins, packages, approval, firewall, networkInterface)
+            if (!new NodeSetup(context, logins, packages, approval, firewall, accept, networkInterface)
                     .create(name, SshSessions.parse(hosts))) {
                 return ExitCode.SUCCESS.number();
             }

@@ -3,6 +3,7 @@ package io.stackctl.cli.commands.swarm;
 import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.SwarmClient;
 import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.cli.framework.AcceptOption;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.ExitCode;
 import io.stackctl.cli.framework.Limits;
@@ -45,6 +46,9 @@ public final class JoinClusterCommand implements Callable<Integer> {
     @Mixin
     private final DataPathOptions dataPath = new DataPathOptions();
 
+    @Mixin
+    private final AcceptOption accept = new AcceptOption();
+
     public JoinClusterCommand(CommandContext context) {
         this.context = context;
     }
@@ -61,14 +65,14 @@ public final class JoinClusterCommand implements Callable<Integer> {
                         + client.status().reply().getNodeId() + " is back in its swarm.");
                 return ExitCode.SUCCESS.number();
             }
-            var joined = join(client);
+            var joined = accept.submit(context, "this node did not join", accepted -> join(client, accepted));
             joined.warnings().forEach(warning -> context.printNotice("WARNING: " + warning));
             context.printLine("This node joined a swarm as a " + (joined.manager() ? "manager." : "worker."));
         }
         return ExitCode.SUCCESS.number();
     }
 
-    private SwarmClient.JoinResult join(ClusterClient client) throws ClusterException {
+    private SwarmClient.JoinResult join(ClusterClient client, List<String> accepted) throws ClusterException {
         try (var _ = new PeriodicNotice(
                 context,
                 Limits.JOIN_NOTICE_DELAY,
@@ -83,7 +87,8 @@ public final class JoinClusterCommand implements Callable<Integer> {
                             address.advertise,
                             address.listen,
                             address.availability,
-                            dataPath.address));
+                            dataPath.address,
+                            accepted));
         }
     }
 }

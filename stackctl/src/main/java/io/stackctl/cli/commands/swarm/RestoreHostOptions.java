@@ -1,6 +1,7 @@
 package io.stackctl.cli.commands.swarm;
 
 import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.cli.framework.AcceptOption;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.provision.FirewallOptions;
@@ -68,7 +69,7 @@ final class RestoreHostOptions {
     boolean install(CommandContext context, String newContext, NodeSetup.Initializer restore)
             throws CommandException, ClusterException, InterruptedException {
         try (var sessions = new SshSessions(context)) {
-            return new NodeSetup(context, sessions, packages, approval, firewall, networkInterface)
+            return new NodeSetup(context, sessions, packages, approval, firewall, new AcceptOption(), networkInterface)
                     .restore(newContext, SshSessions.parse(logins), restore);
         }
     }
