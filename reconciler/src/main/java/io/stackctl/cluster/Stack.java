@@ -9,6 +9,7 @@ import java.util.Optional;
  *
  * @param revisions oldest first, at most {@link Limits#STACK_REVISIONS_MOST}; the last is the current revision
  * @param removing whether its services are being removed; the stack is deleted with the last service
+ * @param keep the number of revisions to retain; 0 if none is recorded
  * @param acceptances the latest accepted hazards, oldest first
  * @param repositories the Git repositories that deploy its services, as far as they are known
  */
@@ -17,6 +18,7 @@ public record Stack(
         String name,
         List<StackRevision> revisions,
         boolean removing,
+        int keep,
         List<Acceptance> acceptances,
         List<SourceRepository> repositories) {
     private static final int MAX_ACCEPTANCES = 100;
@@ -29,7 +31,16 @@ public record Stack(
 
     /** Creates a stack of which nothing is known but its revisions. */
     public Stack(StackId id, String name, List<StackRevision> revisions, boolean removing) {
-        this(id, name, revisions, removing, List.of(), List.of());
+        this(id, name, revisions, removing, 0, List.of(), List.of());
+    }
+
+    /** The number of revisions to retain. Without a record, a long history shows that an earlier version was asked to keep it. */
+    public int historyLimit() {
+        return keep > 0 ? keep : Math.max(revisions.size(), Limits.STACK_REVISIONS);
+    }
+
+    public Stack withKeep(int count) {
+        return StackCopy.of(this).keep(count).build();
     }
 
     public Optional<StackRevision> current() {

@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param allowPending whether to accept tasks that no known node can ever run; always true for a detached deploy
  * @param reviewed the ID of the reviewed plan; any other plan is refused
  * @param onFailure overrides each service's update failure action
- * @param keep the number of stack revisions to retain, at least one
+ * @param keep the number of stack revisions to retain from now on; 0 for as many as before
  * @param canary how many tasks of each changed service are updated before the user promotes the release; empty for all
  * @param renewAnonymousVolumes whether to give services new, empty anonymous volumes instead of reusing their existing
  *     ones
@@ -40,7 +40,7 @@ public record DeployOptions(
     public static final String ANY_LOSSLESS_PLAN = "any-lossless-plan";
 
     public DeployOptions {
-        keep = Math.clamp(keep, 1, Limits.STACK_REVISIONS_MOST);
+        keep = Math.clamp(keep, 0, Limits.STACK_REVISIONS_MOST);
         accepted = List.copyOf(accepted);
     }
 
@@ -87,8 +87,8 @@ public record DeployOptions(
         this(prune, allowPending, reviewed, onFailure, keep, Optional.empty());
     }
 
-    /** Creates options that accept any plan and retain the default number of revisions. */
+    /** Creates options that accept any plan and leave the number of retained revisions as it is. */
     public DeployOptions(boolean prune, boolean allowPending) {
-        this(prune, allowPending, Optional.empty(), Optional.empty(), Limits.STACK_REVISIONS);
+        this(prune, allowPending, Optional.empty(), Optional.empty(), 0);
     }
 }

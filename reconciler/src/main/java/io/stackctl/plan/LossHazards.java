@@ -21,7 +21,6 @@ public final class LossHazards {
                     names.forEach(name -> hazards.add(emptied(service, name, name)));
                 case SettingLoss.MountedFile(var service, var object) ->
                     hazards.add(emptied(service, object.name(), object.toString()));
-                case SettingLoss.Lifecycle _, SettingLoss.RestartPolicy _ -> {}
             }
         }
         return hazards;

@@ -43,10 +43,10 @@ public sealed interface Restoration {
     }
 
     /**
-     * Adds the restoring revision to the stack, retaining as many revisions as before and at least the default number.
+     * Adds the restoring revision to the stack, retaining at least the stack's limit, as many revisions as before, and the default number.
      */
     static Stack revised(Stack stack, StackRevision restoring) {
-        int keep = Math.max(stack.revisions().size(), Limits.STACK_REVISIONS);
+        int keep = Math.max(stack.historyLimit(), Math.max(stack.revisions().size(), Limits.STACK_REVISIONS));
         return stack.withRevisions(Revisions.append(stack.revisions(), restoring, keep));
     }
 }

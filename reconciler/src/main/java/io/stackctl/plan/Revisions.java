@@ -1,8 +1,10 @@
 package io.stackctl.plan;
 
+import io.stackctl.cluster.Change;
 import io.stackctl.cluster.Limits;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
+import io.stackctl.cluster.format.Feature;
 import io.stackctl.release.history.AcceptedRevisions;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +28,31 @@ final class Revisions {
         }
         revisions.add(next);
         return trim(revisions, keep);
+    }
+
+    /** The number of revisions that the stack retains after the deploy. */
+    static int limit(PlanDraft draft) {
+        return draft.options().keep() > 0
+                ? draft.options().keep()
+                : draft.stack().map(Stack::historyLimit).orElse(Limits.STACK_REVISIONS);
+    }
+
+    /** Appends the change that records the deploy's {@link #limit}, unless the stack has that limit without it. */
+    static List<Change> recordLimit(List<Change> changes, PlanDraft draft) {
+        if (!Feature.HISTORY_LIMIT.existsIn(draft.state().settings().format())) {
+            return changes;
+        }
+        int limit = limit(draft);
+        Stack stack = changes.reversed().stream()
+                .flatMap(change -> change instanceof Change.PutStack(var put) ? Stream.of(put) : Stream.empty())
+                .findFirst()
+                .or(draft::stack)
+                .orElseThrow();
+        return stack.historyLimit() == limit
+                        && (stack.keep() > 0 || draft.options().keep() == 0)
+                ? changes
+                : Stream.concat(changes.stream(), Stream.of(new Change.PutStack(stack.withKeep(limit))))
+                        .toList();
     }
 
     /** Returns the stack with its current revision replaced. */

@@ -1,10 +1,8 @@
 package io.stackctl.plan;
 
 import io.stackctl.spec.FileReference;
-import io.stackctl.spec.Restart;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.project.ProjectLabels;
-import io.stackctl.spec.project.ProjectLifecycle;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -42,8 +40,7 @@ public final class SettingLosses {
             losses.addAll(emptiedFiles(change, ObjectKind.SECRET, ProjectLabels.OfTarget.EMPTY_SECRET));
             losses.addAll(emptiedFiles(change, ObjectKind.CONFIG, ProjectLabels.OfTarget.EMPTY_CONFIG));
         }
-        losses.addAll(changedLifecycles(changes, true));
-        losses.addAll(changedLifecycles(changes, false));
+
         return losses;
     }
 
@@ -84,36 +81,5 @@ public final class SettingLosses {
                         file -> new SettingLoss.MountedFile(change.wanted().name(), new Subject(kind, file.name())))
                 .distinct()
                 .toList();
-    }
-
-    private static List<SettingLoss> changedLifecycles(List<SpecChange> changes, boolean becomesProject) {
-        List<SpecChange> switched = changes.stream()
-                .filter(change ->
-                        isOfProject(change.live()) != becomesProject && isOfProject(change.wanted()) == becomesProject)
-                .toList();
-        if (switched.isEmpty()) {
-            return List.of();
-        }
-        var losses = new ArrayList<SettingLoss>();
-        losses.add(new SettingLoss.Lifecycle(becomesProject, names(switched.stream())));
-        for (Restart.Condition before : Restart.Condition.values()) {
-            for (Restart.Condition after : Restart.Condition.values()) {
-                List<String> services = names(switched.stream()
-                        .filter(change -> change.live().restart().condition() == before)
-                        .filter(change -> change.wanted().restart().condition() == after));
-                if (before != after && !services.isEmpty()) {
-                    losses.add(new SettingLoss.RestartPolicy(before, after, services));
-                }
-            }
-        }
-        return losses;
-    }
-
-    private static boolean isOfProject(ServiceSpec spec) {
-        return spec.labels().containsKey(ProjectLifecycle.LABEL);
-    }
-
-    private static List<String> names(Stream<SpecChange> changes) {
-        return changes.map(change -> change.wanted().name()).toList();
     }
 }

@@ -128,7 +128,7 @@ public final class StackPlanner {
     /** Adds the changes that are no part of a preview, because they change no service. */
     private static List<Change> finish(PlanDraft draft, List<Change> changes, boolean applies) {
         List<Change> all = withoutRollbackStatus(draft, changes, applies);
-        return applies ? RepositoryTakeovers.recordedIn(all, draft) : all;
+        return applies ? RepositoryTakeovers.recordedIn(Revisions.recordLimit(all, draft), draft) : all;
     }
 
     /** As in swarm mode, a service that already matches the file no longer reports its last rollback. */
@@ -240,9 +240,7 @@ public final class StackPlanner {
     /** Returns the stack with the new revision, which supersedes any revision still rolling out. */
     private static Stack stack(PlanDraft draft, StackRevision revision) {
         var revisions = Revisions.append(
-                draft.stack().map(Stack::revisions).orElse(List.of()),
-                revision,
-                draft.options().keep());
+                draft.stack().map(Stack::revisions).orElse(List.of()), revision, Revisions.limit(draft));
         return draft.stack()
                 .map(stack -> stack.withRevisions(revisions))
                 .orElseGet(() -> new Stack(draft.stackId(), draft.spec().name(), revisions, false));

@@ -146,7 +146,7 @@ public final class CommandIndexWriter {
 
     /** Returns the option's kind, or empty if its value has to be converted. */
     private static Optional<String> kind(ArgSpec option) {
-        if (option.type() == boolean.class) {
+        if (option.type() == boolean.class || option.type() == Boolean.class) {
             return Optional.of(FLAG);
         }
         if (option.type() == String.class) {

@@ -191,7 +191,7 @@ final class FastParser {
                 }
                 values.add(binding.value());
             } else if (binding.part().kind().equals(CommandIndexWriter.FLAG)) {
-                field.setBoolean(owner, true);
+                field.set(owner, true);
             } else {
                 field.set(owner, binding.value());
             }

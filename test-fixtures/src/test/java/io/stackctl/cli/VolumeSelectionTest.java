@@ -113,6 +113,20 @@ class VolumeSelectionTest {
     }
 
     @Test
+    void downKeepsTheDataOfBindMountsAndSaysHowToDeleteIt() throws IOException {
+        volumes.create("shop_named", OF_SHOP);
+        volumes.create("shop_dir.data", OF_SHOP);
+        deploy("shop", "[named:/named, bound:/data]", "{named: {}, bound: {name: shop_dir.data}}");
+
+        assertThat(good("down -v --yes shop").err())
+                .contains("kept the data of bind mounts in shop_dir.data", "stackctl rm --volumes shop");
+        assertThat(volumes.byName).containsOnlyKeys("shop_dir.data");
+
+        good("rm --volumes --yes shop");
+        assertThat(volumes.byName).isEmpty();
+    }
+
+    @Test
     void theDataOnARemovedNodeIsNotReportedAsDeleted() {
         var removedNode = new NodeId("k3v9q0c7x1m5t8w2b6n4z7h1d");
         cluster.commitElsewhere(new Change.PutVolume(LocalVolume.named("shop_data")

@@ -74,7 +74,7 @@ record ClusterRunner(LabCluster cluster, Path directory, ClientShell shell) impl
 
     @Override
     public CliRun remove(Path project, boolean volumes) {
-        return inProcess(project, volumes ? List.of("rm", "--volumes", "--yes") : List.of("rm"));
+        return inProcess(project, volumes ? List.of("down", "--volumes", "--yes") : List.of("rm"));
     }
 
     /** Saves the start of a JVM for each of some two hundred commands. */

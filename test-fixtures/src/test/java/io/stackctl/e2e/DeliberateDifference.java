@@ -31,10 +31,7 @@ record DeliberateDifference(String topic, List<String> patterns) {
             new DeliberateDifference(
                     "Anonymous volumes after `rm`",
                     "queue / up after removal / redis records: 16 <> 1 2 3 4 9 10 11 12 14 16",
-                    "source / up after removal / app modules: config-2 <> config-1"),
-            new DeliberateDifference(
-                    "Bound directories after `rm --volumes`",
-                    "source / up without volumes / app records (in the data directory|beside the source): 1 2 [0-9 ]+ <> 18"));
+                    "source / up after removal / app modules: config-2 <> config-1"));
 
     /** For {@link ContainerParityTest}. */
     static final List<DeliberateDifference> OF_PROJECT_CONTAINERS = List.of(

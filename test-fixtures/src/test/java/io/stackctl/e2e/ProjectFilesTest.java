@@ -34,7 +34,7 @@ class ProjectFilesTest {
         return write("compose.yml", """
                 services:
                   web: {image: "app:1", volumes: [%s], %s}
-                  other: {image: "app:1", volumes: ["./other.conf:/other.conf"], %s}
+                  other: {image: "app:1", volumes: [{type: bind, source: ./other.conf, target: /other.conf, x-bind: upload}], %s}
                 """.formatted(mountsOfWeb, FAST, FAST)).toString();
     }
 

@@ -85,7 +85,9 @@ public enum Feature {
     /** The manager refuses a change with a hazard that was not accepted. */
     HAZARDS(14),
     /** Older managers let only an admin delete a volume. */
-    DELETE_VOLUMES_PERMISSION(14);
+    DELETE_VOLUMES_PERMISSION(14),
+    /** A stack records how many revisions it keeps. */
+    HISTORY_LIMIT(14);
 
     private final int format;
 

@@ -49,6 +49,7 @@ public final class StackCodec {
         var message = StackMessage.newBuilder()
                 .setId(stack.id().value())
                 .setName(stack.name())
+                .setKeep(stack.keep())
                 .setRemoving(stack.removing());
         stack.revisions().forEach(revision -> message.addRevisions(toMessage(revision)));
         stack.acceptances()
@@ -86,6 +87,7 @@ public final class StackCodec {
                 message.getName(),
                 Decoding.each(message.getRevisionsList(), StackCodec::read),
                 message.getRemoving(),
+                message.getKeep(),
                 Decoding.each(message.getAcceptancesList(), StackCodec::read),
                 Decoding.each(message.getRepositoriesList(), StackCodec::read));
     }

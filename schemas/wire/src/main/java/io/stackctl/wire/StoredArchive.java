@@ -121,6 +121,10 @@ public final class StoredArchive {
         return (manifest.text() + new String(json(), StandardCharsets.US_ASCII)).getBytes(StandardCharsets.US_ASCII);
     }
 
+    public Manifest manifest() {
+        return manifest;
+    }
+
     public ContentVersion version() {
         return ArchiveConfigs.storedVersion(image().digest());
     }

@@ -317,7 +317,7 @@ final class BindClassifier {
      * pattern would be left out, which deletes them from a synced volume.
      */
     private WorkTree workTree(BindSource source) throws BindProblem {
-        var git = source.path().startsWith(project.root()) ? project : WorkTree.containing(realPath(source.path()));
+        var git = project.treeFor(source);
         if (git.isIndexUnreadable() && Files.isDirectory(source.path()) && !isMissingOrEmpty(source.path())) {
             throw BindProblem.invalid(
                     "cannot tell which files of `" + source.name() + "` git tracks: the index of the repository at "

@@ -54,7 +54,7 @@ final class BindListing {
     }
 
     private static String upload(BoundTree tree, String note) {
-        int count = tree.files().size();
+        int count = tree.fileCount();
         var ignored = tree.ignored();
         return "uploaded (" + count + (count == 1 ? " file, " : " files, ") + ByteSizes.rounded(tree.bytes(), 1) + ")"
                 + note

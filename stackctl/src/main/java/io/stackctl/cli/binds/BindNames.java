@@ -22,12 +22,12 @@ record BindNames(String stack) {
     }
 
     String volume(String path) {
-        return stack + "_dir." + encoded(path.replaceFirst("^\\./", ""), MAX_LENGTH);
+        return stack + "_" + ProjectBinds.VOLUME_PREFIX + encoded(path.replaceFirst("^\\./", ""), MAX_LENGTH);
     }
 
     /** The inverse of {@link #volume}, for a name without a digest. */
     Optional<String> path(String volume) {
-        var prefix = stack + "_dir.";
+        var prefix = stack + "_" + ProjectBinds.VOLUME_PREFIX;
         return volume.startsWith(prefix) && !volume.matches(".*[-.][0-9a-f]{" + DIGEST_DIGITS + "}")
                 ? Optional.of("./" + volume.substring(prefix.length()).replace('.', '/'))
                 : Optional.empty();

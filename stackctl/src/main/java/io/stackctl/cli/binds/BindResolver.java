@@ -2,6 +2,9 @@ package io.stackctl.cli.binds;
 
 import io.stackctl.cli.binds.BindSource.Origin;
 import io.stackctl.diagnostic.Diagnostics;
+import io.stackctl.spec.Mode;
+import io.stackctl.spec.Rollout;
+import io.stackctl.spec.ServiceSpec;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -10,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Predicate;
+import java.util.function.Function;
 
 /**
  * Decides where the data of each bind mount source is stored. A path stays in the volume that already holds it; only a
@@ -21,7 +24,8 @@ final class BindResolver {
     private final BindNames names;
     private final DeployedBinds deployed;
     private final BindClassifier classifier;
-    private final Predicate<BindSource> hasOneTask;
+    private final Function<BindSource, List<ServiceSpec>> users;
+    private final IgnoredUploads ignoredUploads;
 
     /** The paths that already have a volume. */
     private final TreeMap<Path, BindSource> existingVolumes = new TreeMap<>();
@@ -62,8 +66,10 @@ final class BindResolver {
             BindNames names,
             DeployedBinds deployed,
             WorkTree project,
-            Predicate<BindSource> hasOneTask) {
-        this.hasOneTask = hasOneTask;
+            Function<BindSource, List<ServiceSpec>> users,
+            IgnoredUploads ignoredUploads) {
+        this.users = users;
+        this.ignoredUploads = ignoredUploads;
         this.paths = paths;
         this.names = names;
         this.deployed = deployed;
@@ -95,6 +101,13 @@ final class BindResolver {
         if (deployed.supportsSync()) {
             List.copyOf(resolved.values()).forEach(bind -> shareOuterVolume(bind, resolved));
         }
+        for (var bind : resolved.values()) {
+            try {
+                ignoredUploads.complete(bind);
+            } catch (BindProblem problem) {
+                diagnostics.add(problem.at(bind.source().span()));
+            }
+        }
         return resolved;
     }
 
@@ -113,6 +126,10 @@ final class BindResolver {
      */
     private Resolved resolve(BindSource source, boolean bound) throws BindProblem {
         var config = names.config(source);
+        Optional<Outcome> asDeployed = bound ? ignoredUploads.ofMissingPath(source) : Optional.empty();
+        if (asDeployed.isPresent()) {
+            return new Resolved(source, asDeployed.get(), source);
+        }
         boolean inferred = source.explicitBindMode().isEmpty() && source.origin() != Origin.ABSOLUTE;
         if (bound
                 && inferred
@@ -150,8 +167,13 @@ final class BindResolver {
     }
 
     private Outcome classifyNewPath(BindSource source) throws BindProblem {
-        boolean needsAnyNode = !hasOneTask.test(source) || deployed.hasWritableCopies(names.config(source));
-        Optional<SingleFiles.Content> file = SingleFiles.ofNewPath(source, needsAnyNode);
+        List<ServiceSpec> services = users.apply(source);
+        boolean hasOneTask = services.size() == 1
+                && services.getFirst().mode() instanceof Mode.Replicated(int replicas)
+                && replicas <= 1;
+        boolean startsFirst = services.stream().anyMatch(spec -> spec.update().order() == Rollout.Order.START_FIRST);
+        boolean needsAnyNode = !hasOneTask || deployed.hasWritableCopies(names.config(source));
+        Optional<SingleFiles.Content> file = SingleFiles.ofNewPath(source, needsAnyNode, startsFirst);
         boolean lacksUpload = Files.notExists(source.path()) && deployed.isUploaded(names.config(source));
         if (file.isPresent() && lacksUpload && source.explicitBindMode().isEmpty()) {
             return classifier.upload(source); // Fails, instead of replacing the uploaded file with an empty one.

@@ -9,7 +9,9 @@ import io.stackctl.spec.archive.Manifest;
 import io.stackctl.wire.ArchiveCodec;
 import io.stackctl.wire.ImageConfig;
 import io.stackctl.wire.StoredArchive;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.Files;
@@ -17,18 +19,19 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.security.DigestOutputStream;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** The files of a bind mount source that would be uploaded. Their contents are read only when they are packed. */
 final class BoundTree {
@@ -52,6 +55,10 @@ final class BoundTree {
 
     private final TreeMap<String, Path> files = new TreeMap<>();
     private final TreeSet<String> ignored = new TreeSet<>();
+    /** The deployed entries that the client lacks, by path in the archive. */
+    private final TreeMap<String, KeptFile> kept = new TreeMap<>();
+
+    private boolean leftOutFiles;
     private long bytes;
 
     /**
@@ -80,11 +87,62 @@ final class BoundTree {
         return tree;
     }
 
+    /** Returns a tree that has no entries until some are {@linkplain #keep kept}. */
+    static BoundTree empty(BindSource source) {
+        return new BoundTree(source, new Rules(List.of(), _ -> false, _ -> false, List.of()));
+    }
+
     /** Returns an empty file, whatever the client has at the source's path. */
     static BoundTree emptyFile(BindSource source, int mode) {
-        var tree = new BoundTree(source, new Rules(List.of(), _ -> false, _ -> false, List.of()));
+        var tree = empty(source);
         tree.entries.put(ArchiveEntry.ROOT, regular(ArchiveEntry.ROOT, mode, new byte[0]));
         return tree;
+    }
+
+    /** Adds a deployed entry, unless the client has its path or has something other than a directory above it. Add parents first. */
+    void keep(KeptFile file) {
+        String path = file.entry().path();
+        if (contains(path)
+                || !(path.equals(ArchiveEntry.ROOT)
+                        || entries.get(path.substring(0, path.lastIndexOf('/'))) instanceof ArchiveEntry.Directory)) {
+            return;
+        }
+        if (!(file.entry() instanceof ArchiveEntry.Regular)) {
+            entries.put(path, file.entry());
+        }
+        kept.put(path, file);
+    }
+
+    boolean contains(String path) {
+        return entries.containsKey(path) || files.containsKey(path);
+    }
+
+    boolean hasKeptFiles() {
+        return !kept.isEmpty();
+    }
+
+    /** Whether the client has files that were left out because Git ignores them. */
+    boolean hasLeftOutFiles() {
+        return leftOutFiles;
+    }
+
+    /** The paths in the archive of the client's regular files that match. */
+    List<String> archivePathsOf(Predicate<Path> filter) {
+        return files.entrySet().stream()
+                .filter(file -> filter.test(file.getValue()))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    private Stream<ArchiveEntry.Regular> keptFiles() {
+        return kept.values().stream()
+                .map(KeptFile::entry)
+                .filter(ArchiveEntry.Regular.class::isInstance)
+                .map(ArchiveEntry.Regular.class::cast);
+    }
+
+    int fileCount() {
+        return files.size() + (int) keptFiles().count();
     }
 
     boolean isEmptyFile() {
@@ -124,6 +182,8 @@ final class BoundTree {
                     case ArchiveEntry.Regular file -> regular(relocate.apply(name), file.mode(), new byte[0]);
                 }));
         tree.files.forEach((name, file) -> files.put(relocate.apply(name), file));
+        tree.kept.forEach((name, file) -> kept.put(relocate.apply(name), file.at(relocate.apply(name))));
+        kept.keySet().removeAll(files.keySet());
     }
 
     /**
@@ -183,6 +243,9 @@ final class BoundTree {
             return false;
         }
         boolean included = !rules.ignores().test(path);
+        if (!included && !leftOutFiles) {
+            leftOutFiles = !PathHints.isPlaceholder(path) && !BindClassifier.isMissingOrEmpty(path);
+        }
         if (!included && ignored.size() < ArchiveLimits.ENTRIES) {
             ignored.add(displayName(name));
         }
@@ -234,7 +297,7 @@ final class BoundTree {
     }
 
     long bytes() {
-        return bytes;
+        return bytes + keptFiles().mapToLong(ArchiveEntry.Regular::size).sum();
     }
 
     /** The files and directories that were left out because Git ignores them. */
@@ -249,8 +312,12 @@ final class BoundTree {
      *     directory
      */
     Archive pack(Map<String, Boolean> mountPoints) throws BindProblem {
-        var all = new TreeMap<>(entries);
-        var contents = new ArrayList<byte[]>();
+        if (deployedLargeUpload().isPresent()) {
+            return packLarge(mountPoints);
+        }
+        var all = entriesWithKeptFiles();
+        var contents = new TreeMap<String, byte[]>();
+        keptFiles().forEach(file -> contents.put(file.path(), keptContent(file)));
         int remaining = ArchiveLimits.UNPACKED_BYTES;
         for (var file : files.entrySet()) {
             try (var in = Files.newInputStream(file.getValue(), LinkOption.NOFOLLOW_LINKS)) {
@@ -261,7 +328,7 @@ final class BoundTree {
                             "`" + source.name() + "` is larger than " + (ArchiveLimits.UNPACKED_BYTES >> 20) + " MiB",
                             TOO_LARGE_HINT);
                 }
-                contents.add(content);
+                contents.put(file.getKey(), content);
                 all.put(file.getKey(), regular(file.getKey(), mode(file.getValue()), content));
             } catch (IOException failure) {
                 throw unreadable(file.getKey(), failure);
@@ -270,14 +337,16 @@ final class BoundTree {
         mountPoints.forEach((path, directory) -> addMountPoint(all, path, directory));
         var manifest = new Manifest(List.copyOf(all.values()));
         return new Archive(
-                ArchiveCodec.version(manifest), Bytes.of(ArchiveCodec.pack(manifest, contents)), Optional.empty());
+                ArchiveCodec.version(manifest),
+                Bytes.of(ArchiveCodec.pack(manifest, List.copyOf(contents.values()))),
+                Optional.empty());
     }
 
     /**
      * Like {@link #pack}, but the file contents are sent separately to the image store, and are never held in memory.
      */
     Archive packLarge(Map<String, Boolean> mountPoints) throws BindProblem {
-        var all = new TreeMap<>(entries);
+        var all = entriesWithKeptFiles();
         long remaining = ArchiveLimits.STORED_BYTES;
         for (var file : files.entrySet()) {
             var hash = ImageConfig.newDigest();
@@ -302,10 +371,18 @@ final class BoundTree {
             }
         }
         mountPoints.forEach((path, directory) -> addMountPoint(all, path, directory));
-        StoredArchive.Sources sources =
-                file -> Files.newInputStream(Objects.requireNonNull(files.get(file.path())), LinkOption.NOFOLLOW_LINKS);
+        StoredArchive.Sources sources = this::open;
         try {
-            var stored = StoredArchive.of(new Manifest(List.copyOf(all.values())), sources);
+            var manifest = new Manifest(List.copyOf(all.values()));
+            var stored = deployedLargeUpload().isPresent()
+                    ? deployedLargeUpload().get()
+                    : StoredArchive.of(manifest, sources);
+            if (!stored.manifest().equals(manifest)) {
+                throw BindProblem.invalid(
+                        "`" + source.name()
+                                + "` has changed, and lacks deployed files that git ignores; they cannot be kept, because it is a large upload",
+                        "deploy from a directory that has them; " + IgnoredUploads.removalHint(source));
+            }
             return new Archive(
                     stored.version(),
                     Bytes.of(stored.content()),
@@ -313,6 +390,33 @@ final class BoundTree {
         } catch (IOException failure) {
             throw unreadable(ArchiveEntry.ROOT, failure);
         }
+    }
+
+    private SortedMap<String, ArchiveEntry> entriesWithKeptFiles() {
+        var all = new TreeMap<>(entries);
+        keptFiles().forEach(file -> all.put(file.path(), file));
+        return all;
+    }
+
+    private Optional<StoredArchive> deployedLargeUpload() {
+        return kept.values().stream()
+                .flatMap(file -> file.largeUpload().stream())
+                .findFirst();
+    }
+
+    private byte[] keptContent(ArchiveEntry.Regular file) {
+        return Objects.requireNonNull(kept.get(file.path())).content().toArray();
+    }
+
+    private InputStream open(ArchiveEntry.Regular file) throws IOException {
+        Path local = files.get(file.path());
+        if (local != null) {
+            return Files.newInputStream(local, LinkOption.NOFOLLOW_LINKS);
+        }
+        if (deployedLargeUpload().isPresent()) {
+            throw new IOException("neither the managers nor this directory have " + displayName(file.path()));
+        }
+        return new ByteArrayInputStream(keptContent(file));
     }
 
     /**

@@ -1,6 +1,9 @@
 package io.stackctl.cli.binds;
 
+import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.cluster.Bytes;
 import io.stackctl.spec.ConfigSpec;
+import io.stackctl.spec.ContentVersion;
 import io.stackctl.spec.FileReference;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.ServiceSpec;
@@ -12,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
@@ -28,11 +32,21 @@ public record DeployedBinds(
         Map<String, Map<String, String>> volumes,
         List<ServiceSpec> services,
         List<ConfigSpec> configs,
-        boolean supportsSync) {
+        boolean supportsSync,
+        Archives archives) {
+    /** Reads the content of a deployed archive from the cluster. */
+    public interface Archives {
+        Optional<Bytes> read(String config, ContentVersion version) throws ClusterException, InterruptedException;
+    }
+
     public static final DeployedBinds NONE = new DeployedBinds(Map.of(), List.of(), true);
 
     public DeployedBinds(Map<String, Map<String, String>> volumes, List<ServiceSpec> services, boolean supportsSync) {
-        this(volumes, services, List.of(), supportsSync);
+        this(volumes, services, List.of(), supportsSync, (_, _) -> Optional.empty());
+    }
+
+    Optional<ConfigSpec> config(String name) {
+        return configs.stream().filter(config -> config.name().equals(name)).findFirst();
     }
 
     /** Whether the deployed service already has at {@code target} what {@code stack} mounts there, with the same files. */
@@ -128,6 +142,14 @@ public record DeployedBinds(
                 .filter(mount -> mount.name().equals(Optional.of(volume)))
                 .anyMatch(mount ->
                         OfTarget.CONTAINER_USER.of(service, mount.target()).isPresent());
+    }
+
+    /** The labels that give the service's upload its owner, which a client cannot derive from files that it lacks. */
+    Map<String, String> ownerLabels(String service, String target) {
+        var labels = new TreeMap<String, String>();
+        services.stream().filter(spec -> spec.name().equals(service)).forEach(spec -> labels.putAll(spec.labels()));
+        labels.keySet().retainAll(List.of(OfTarget.LOCAL_OWNER.key(target), OfTarget.CONTAINER_USER.key(target)));
+        return labels;
     }
 
     boolean isMounted(String volume) {

@@ -8,7 +8,6 @@ import io.stackctl.diagnostic.Code;
 import io.stackctl.diagnostic.Diagnostic;
 import io.stackctl.diagnostic.Diagnostics;
 import io.stackctl.spec.ConfigSpec;
-import io.stackctl.spec.Mode;
 import io.stackctl.spec.Namespace;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.StackSpec;
@@ -30,11 +29,16 @@ public final class ProjectBinds {
     /** The name prefix for configs that hold uploaded files. It follows the stack's prefix. */
     public static final String CONFIG_PREFIX = "files.";
 
+    /** Like {@link #CONFIG_PREFIX}, for the volumes that replace bind mounts. */
+    public static final String VOLUME_PREFIX = "dir.";
+
     private final ComposeFile file;
     private final StackSpec stack;
     private final BindSources paths;
     private final BindNames names;
     private final DeployedBinds deployed;
+    private final WorkTree project;
+    private final IgnoredUploads ignoredUploads;
     private final Diagnostics.Collector diagnostics = new Diagnostics.Collector();
     private final TreeMap<Path, Resolved> resolved = new TreeMap<>();
     private final TreeMap<String, Bytes> archives = new TreeMap<>();
@@ -60,12 +64,15 @@ public final class ProjectBinds {
         }
     }
 
-    private ProjectBinds(ComposeFile file, StackSpec stack, Path directory, DeployedBinds deployed) {
+    private ProjectBinds(
+            ComposeFile file, StackSpec stack, Path directory, DeployedBinds deployed, List<String> accepted) {
         this.deployed = deployed;
         this.file = file;
         this.stack = stack;
         this.paths = new BindSources(directory, BindClassifier.realPath(directory));
         this.names = new BindNames(stack.name());
+        this.project = WorkTree.containing(paths.realDirectory());
+        this.ignoredUploads = new IgnoredUploads(project, names, deployed, accepted);
     }
 
     /**
@@ -73,16 +80,18 @@ public final class ProjectBinds {
      *
      * @param stack the stack spec that was converted from the file
      * @param directory the directory of the first compose file
+     * @param accepted the tokens of {@code --accept} and {@code x-accept}
      */
-    public static Result resolve(ComposeFile file, StackSpec stack, Path directory, DeployedBinds deployed) {
+    public static Result resolve(
+            ComposeFile file, StackSpec stack, Path directory, DeployedBinds deployed, List<String> accepted) {
         return hasBinds(file)
-                ? new ProjectBinds(file, stack, directory.toAbsolutePath().normalize(), deployed).resolve()
+                ? new ProjectBinds(file, stack, directory.toAbsolutePath().normalize(), deployed, accepted).resolve()
                 : new Result(Optional.of(stack), new TreeMap<>(), List.of(), PlanNotes.NONE, Diagnostics.none());
     }
 
     /** Resolves the binds as for a first deploy. */
     public static Result resolve(ComposeFile file, StackSpec stack, Path directory) {
-        return resolve(file, stack, directory, DeployedBinds.NONE);
+        return resolve(file, stack, directory, DeployedBinds.NONE, List.of());
     }
 
     public static boolean hasBinds(ComposeFile file) {
@@ -92,8 +101,8 @@ public final class ProjectBinds {
     }
 
     private Result resolve() {
-        var project = WorkTree.containing(paths.realDirectory());
-        var resolver = new BindResolver(paths, names, deployed, project, this::hasOneTask);
+
+        var resolver = new BindResolver(paths, names, deployed, project, this::users, ignoredUploads);
         var bound = paths.of(file, project.root());
         resolved.putAll(resolver.resolve(bound, diagnostics));
         var ownerBySyncedVolume = new TreeMap<Path, String>();
@@ -164,11 +173,10 @@ public final class ProjectBinds {
                 .ifPresent(problem -> diagnostics.add(problem.at(source.span())));
     }
 
-    private boolean hasOneTask(BindSource source) {
-        List<ServiceSpec> users = stack.services().stream()
+    private List<ServiceSpec> users(BindSource source) {
+        return stack.services().stream()
                 .filter(spec -> !Collections.disjoint(declaredMounts(spec), source.mounts()))
                 .toList();
-        return users.size() == 1 && users.getFirst().mode() instanceof Mode.Replicated(int replicas) && replicas <= 1;
     }
 
     private List<Mount> declaredMounts(ServiceSpec spec) {
@@ -230,15 +238,14 @@ public final class ProjectBinds {
     private ConfigSpec config(String name, StackArchives.PackedUpload packed) {
         archives.put(name, packed.archive().content());
         packed.archive().largeUpload().ifPresent(largeUploads::add);
+        var labels = new TreeMap<>(Map.of(
+                Namespace.LABEL,
+                stack.name(),
+                ArchiveConfigs.SOURCE_LABEL,
+                packed.source().name()));
+        ignoredUploads.record(name, packed).ifPresent(record -> labels.put(IgnoredLabel.KEY, record.text()));
         return new ConfigSpec(
-                name,
-                new TreeMap<>(Map.of(
-                        Namespace.LABEL,
-                        stack.name(),
-                        ArchiveConfigs.SOURCE_LABEL,
-                        packed.source().name())),
-                Optional.of(packed.archive().version()),
-                Optional.of(ArchiveConfigs.DRIVER));
+                name, labels, Optional.of(packed.archive().version()), Optional.of(ArchiveConfigs.DRIVER));
     }
 
     private PlanNotes notes(StackSpec rewritten) {
@@ -271,6 +278,7 @@ public final class ProjectBinds {
         var lines = new ArrayList<String>();
         largeUploads.forEach(upload -> lines.add(TerminalText.singleLine("Large upload " + upload.name()
                 + ": stored encrypted with the cluster's images, which `cluster backup` omits")));
+        ignoredUploads.notes().forEach(note -> lines.add(TerminalText.singleLine(note)));
         warnings.forEach(warning -> lines.add(TerminalText.singleLine("WARNING: " + warning)));
         return lines;
     }

@@ -158,7 +158,7 @@ final class ServiceBinds {
 
     private void replace(MountSpec.Bind mount, Resolved bind) {
         switch (bind.outcome()) {
-            case Outcome.Upload _ -> {
+            case Outcome.Upload(var tree) -> {
                 int mode = mount.readOnly() ? ArchiveConfigs.READ_ONLY : ArchiveConfigs.WRITABLE;
                 configs.add(reference(bind.source(), mount.target(), owner(mount), mode));
                 if (inheritsLocalOwner(mount)) {
@@ -166,6 +166,9 @@ final class ServiceBinds {
                 }
                 if (!hasNumericOwner(mount)) {
                     LocalAccess.offerUploadToUser(bind.source().path(), mount, serviceLabels);
+                }
+                if (tree.hasKeptFiles() && !hasNumericOwner(mount)) {
+                    serviceLabels.putAll(deployed.ownerLabels(spec.name(), mount.target()));
                 }
                 addInnerVolumes(mount, bind);
             }

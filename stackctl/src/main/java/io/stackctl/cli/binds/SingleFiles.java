@@ -6,10 +6,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/**
- * Decides whether a bound file gets a volume of its own, which keeps what tasks write to it. A volume ties its tasks to
- * one node and is not encrypted, so configuration that merely lacks {@code :ro} stays an upload.
- */
+/** Decides whether a bound file gets a volume of its own, which keeps what tasks write to it but ties them to one node. */
 final class SingleFiles {
     private SingleFiles() {}
 
@@ -24,8 +21,10 @@ final class SingleFiles {
      * Classifies a path without a volume. Returns empty if it is not a file or needs no volume.
      *
      * @param needsAnyNode whether several tasks mount the path, or it already runs as an upload
+     * @param startsFirst whether a service that mounts the path asks for {@code order: start-first}
      */
-    static Optional<Content> ofNewPath(BindSource source, boolean needsAnyNode) throws BindProblem {
+    static Optional<Content> ofNewPath(BindSource source, boolean needsAnyNode, boolean startsFirst)
+            throws BindProblem {
         if (source.origin() == Origin.ABSOLUTE || !isFile(source)) {
             return Optional.empty();
         }
@@ -40,7 +39,9 @@ final class SingleFiles {
             // Local state may be a developer's test data, so the user must choose whether to send it.
             return source.path().toFile().length() == 0 ? Optional.of(Content.EMPTY) : Optional.empty();
         }
-        return needsAnyNode || isConfiguration(source) ? Optional.empty() : Optional.of(Content.LOCAL_FILE);
+        return needsAnyNode || (startsFirst && isConfiguration(source))
+                ? Optional.empty()
+                : Optional.of(Content.LOCAL_FILE);
     }
 
     /** Classifies a file that has a volume. {@code boundDirectly} is false if only a directory around it is bound. */

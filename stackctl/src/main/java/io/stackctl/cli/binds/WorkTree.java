@@ -101,6 +101,11 @@ final class WorkTree {
         return tree;
     }
 
+    /** This tree if it contains the source, or else the source's own. */
+    WorkTree treeFor(BindSource source) {
+        return source.path().startsWith(root) ? this : containing(BindClassifier.realPath(source.path()));
+    }
+
     Path root() {
         return root;
     }
@@ -137,7 +142,12 @@ final class WorkTree {
     }
 
     boolean ignores(Path path) {
-        return !tracks(path) && treeOf(path).matches(path, Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS));
+        return ignores(path, Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS));
+    }
+
+    /** Like {@link #ignores(Path)}, for a path that need not exist. */
+    boolean ignores(Path path, boolean directory) {
+        return !tracks(path) && treeOf(path).matches(path, directory);
     }
 
     private boolean matches(Path path, boolean directory) {

@@ -1,7 +1,9 @@
 package io.stackctl.cli.compose;
 
+import io.stackctl.cli.framework.CommandContext;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The options that select compose files, environment files and profiles. */
@@ -23,6 +25,16 @@ final class ComposeFileOption {
             paramLabel = "NAME",
             description = "Also include the services of this profile; may be repeated")
     private List<String> profiles = new ArrayList<>();
+
+    private @Nullable LocalFiles contents;
+
+    /** Returns the same reader every time, because standard input and pipes can be read only once. */
+    LocalFiles contents(CommandContext context) {
+        if (contents == null) {
+            contents = new LocalFiles(context.terminal().in());
+        }
+        return contents;
+    }
 
     List<String> profiles() {
         return profiles;

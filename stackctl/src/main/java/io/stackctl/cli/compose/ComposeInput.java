@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -68,7 +69,7 @@ final class ComposeInput {
 
         this.reading = reading;
         this.context = context;
-        this.files = new LocalFiles(context.terminal().in());
+        this.files = option.contents(context);
         var shell = withProfiles(context, option, reading);
         var envFiles = envFiles(context, option, reading);
         boolean project = reading == Reading.PROJECT;
@@ -160,6 +161,13 @@ final class ComposeInput {
         return reading == Reading.PROJECT
                 ? ProjectFiles.serviceProfiles(fileNames, environment, files)
                 : new TreeMap<>();
+    }
+
+    /** Returns the names of all services in the files, as far as they can be read. Prints nothing. */
+    static Set<String> serviceNames(CommandContext context, ComposeFileOption option, String stack) {
+        return new ComposeInput(context, option, Reading.PROJECT, Optional.of(stack))
+                .serviceProfiles()
+                .keySet();
     }
 
     /** Whether a service with these profiles is active. */
@@ -270,8 +278,9 @@ final class ComposeInput {
      * Replaces a project's bind mounts with mounts that are available on the nodes, and labels the services that must
      * run on the same node.
      */
-    ProjectBinds.Result resolveBinds(ComposeFile file, StackSpec spec, DeployedBinds deployed) throws CommandException {
-        var binds = ProjectBinds.resolve(file, spec, directory(), deployed);
+    ProjectBinds.Result resolveBinds(ComposeFile file, StackSpec spec, DeployedBinds deployed, List<String> accepted)
+            throws CommandException {
+        var binds = ProjectBinds.resolve(file, spec, directory(), deployed, accepted);
         var stack = requireValid(binds.stack(), binds.diagnostics());
         if (reading != Reading.PROJECT) {
             return binds;

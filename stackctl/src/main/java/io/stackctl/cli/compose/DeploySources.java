@@ -4,7 +4,6 @@ import io.stackctl.cli.binds.GitClone;
 import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.DeploySource;
 import io.stackctl.cli.client.connection.ClusterException;
-import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cluster.SourceRepository;
 import io.stackctl.cluster.Stack;
@@ -27,17 +26,15 @@ final class DeploySources {
      * @param directory the absolute directory of the first compose file
      * @param projectFormat for a project, the format of the oldest manager
      */
-    static DeploySource find(CommandContext context, String stack, Path directory, OptionalInt projectFormat)
+    static DeploySource find(SharedConnection connection, String stack, Path directory, OptionalInt projectFormat)
             throws CommandException, ClusterException, InterruptedException {
         Checkout checkout = Checkout.NONE;
         Optional<GitClone> clone = GitClone.containing(directory);
         if (clone.isPresent()) {
-            try (var client = context.connect()) {
-                int format =
-                        projectFormat.isPresent() ? projectFormat.getAsInt() : StackInput.lowestManagerFormat(client);
-                if (Feature.HAZARDS.existsIn(format)) {
-                    checkout = checkout(clone.get(), client, stack);
-                }
+            var client = connection.client();
+            int format = projectFormat.isPresent() ? projectFormat.getAsInt() : StackInput.lowestManagerFormat(client);
+            if (Feature.HAZARDS.existsIn(format)) {
+                checkout = checkout(clone.get(), client, stack);
             }
         }
         return Feature.HAZARDS.existsIn(projectFormat.orElse(0))

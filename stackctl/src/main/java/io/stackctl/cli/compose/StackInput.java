@@ -6,9 +6,11 @@ import io.stackctl.cli.binds.ProjectOrigin;
 import io.stackctl.cli.build.BuildFingerprint;
 import io.stackctl.cli.ci.SourceLocation;
 import io.stackctl.cli.client.ClusterClient;
+import io.stackctl.cli.client.DeployedConfigs;
 import io.stackctl.cli.client.ManagerFormats;
 import io.stackctl.cli.client.Requests;
 import io.stackctl.cli.client.Requests.ResolveImage;
+import io.stackctl.cli.client.Responses.StoredContent;
 import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
@@ -23,6 +25,7 @@ import io.stackctl.convert.FileContent;
 import io.stackctl.report.ServiceState;
 import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.ConfigSpec;
+import io.stackctl.spec.RunOnce;
 import io.stackctl.spec.SecretSpec;
 import io.stackctl.spec.StackSpec;
 import io.stackctl.spec.archive.ArchiveConfigs;
@@ -96,7 +99,7 @@ public final class StackInput {
     public static StackInput ofProjectServices(FileSelection files, List<String> services, boolean withDependencies) {
         var input = new StackInput();
         files.applyTo(input.compose);
-        input.project.enable();
+        input.project.set(true);
         input.selection.set(services, withDependencies);
         return input;
     }
@@ -105,9 +108,7 @@ public final class StackInput {
     public static StackInput ofDeployedService(FileSelection files, ServiceState service) {
         var input = new StackInput();
         files.applyTo(input.compose);
-        if (ServiceInFile.isOfProject(service)) {
-            input.project.enable();
-        }
+        input.project.set(ServiceInFile.isOfProject(service));
         input.enableBuilds();
         input.selection.set(List.of(service.shortName()), false);
         return input;
@@ -117,12 +118,52 @@ public final class StackInput {
         return project.reading() == Reading.PROJECT;
     }
 
-    /** With {@code --project}, returns the project's name. */
+    /** Returns the project's name with {@code --project}, or if no files are named and the project here is deployed as one. */
     public Optional<String> projectName(CommandContext context) throws CommandException {
-        return isProject() ? new ComposeInput(context, compose, Reading.PROJECT).projectName() : Optional.empty();
+        if (isProject()) {
+            return new ComposeInput(context, compose, Reading.PROJECT).projectName();
+        }
+        if (project.isSet() || compose.hasFiles()) {
+            return Optional.empty();
+        }
+        Optional<String> name = new ComposeInput(context, compose, Reading.PROJECT).readableProjectName();
+        try (var connection = new SharedConnection(context)) {
+            if (name.isPresent()) {
+                recallProject(context, connection, name.get());
+            }
+        } catch (ClusterException _) {
+            // The usage error names --project, with which the command reports this failure.
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+        return name.filter(_ -> isProject());
     }
 
-    /** Reads and converts the compose files. Queries the cluster if necessary, but changes nothing. */
+    /**
+     * Unless {@code --project} has a value, enables it if the stack was deployed as a project. Without {@code -c}, the stack must
+     * be that of the project in this directory, because the argument of Compose's {@code up} is a service.
+     */
+    private void recallProject(CommandContext context, SharedConnection connection, String stack)
+            throws CommandException, ClusterException, InterruptedException {
+        if (project.isSet() || !(compose.hasFiles() || LocalProject.isNamed(context, new FileSelection(), stack))) {
+            return;
+        }
+        List<ServiceState> services = connection.client().services(Optional.of(stack), List.of()).services().stream()
+                .filter(service -> !service.service().removing()
+                        && RunOnce.source(service.spec()).isEmpty())
+                .toList();
+        List<ServiceState> deciding = services;
+        if (services.stream().map(ServiceInFile::isOfProject).distinct().count() > 1) {
+            // Several repositories can deploy their own services into one stack, each in its own way.
+            Set<String> names = ComposeInput.serviceNames(context, compose, stack);
+            deciding = services.stream()
+                    .filter(service -> names.contains(service.shortName()))
+                    .toList();
+        }
+        project.set((deciding.isEmpty() ? services : deciding).stream().anyMatch(ServiceInFile::isOfProject));
+    }
+
+    /** Reads and converts the compose files. Queries the cluster, but changes nothing. */
     public PreparedDeploy prepare(
             CommandContext context,
             String stack,
@@ -130,8 +171,28 @@ public final class StackInput {
             String message,
             Requests.DeploySettings settings)
             throws CommandException, ClusterException, InterruptedException {
+        try (var connection = new SharedConnection(context)) {
+            return prepare(context, connection, stack, allowPending, message, settings);
+        }
+    }
+
+    /** Like the other {@code prepare}, for a command that goes on to use the connection. */
+    public PreparedDeploy prepare(
+            CommandContext context,
+            SharedConnection connection,
+            String stack,
+            boolean allowPending,
+            String message,
+            Requests.DeploySettings settings)
+            throws CommandException, ClusterException, InterruptedException {
         StackNames.check(stack);
         var resolve = resolveImage();
+        Optional<ClusterException> unanswered = Optional.empty();
+        try {
+            recallProject(context, connection, stack);
+        } catch (ClusterException failure) {
+            unanswered = Optional.of(failure);
+        }
         if (selectsNothing()) {
             throw CommandException.error(
                     "specify a Compose file (with --compose-file), or use --project for the Compose project in this directory");
@@ -149,14 +210,22 @@ public final class StackInput {
         defined.addAll(file.services().keySet());
         selection.check(defined);
         if (profiles.containsKey(stack) && !selection.isPartial() && !files.isProjectNamed(stack)) {
-            refuseAmbiguousName(context, stack, files.readableProjectName());
+            refuseAmbiguousName(connection, stack, files.readableProjectName());
         }
 
         var converted = files.convert(stack, file);
+        // The errors of the files come first, because they need no cluster.
+        if (unanswered.isPresent()) {
+            throw unanswered.get();
+        }
         var honoredKeys = files.honoredKeys();
-        Target target = isProject() ? fetchTarget(context, stack, file) : new Target(0, DeployedBinds.NONE);
+        Target target = isProject() ? fetchTarget(connection, stack, file) : new Target(0, DeployedBinds.NONE);
         DeployedBinds deployed = target.binds();
-        var binds = files.resolveBinds(file, converted.stack().orElseThrow(), deployed);
+        var binds = files.resolveBinds(
+                file,
+                converted.stack().orElseThrow(),
+                deployed,
+                settings.accepting(file.accepted()).accepted());
         var notes = binds.notes();
         var wholeStack = binds.stack().orElseThrow();
         if (isProject() && deployed.supportsSync()) {
@@ -170,7 +239,8 @@ public final class StackInput {
                     wholeStack, file, Path.of(files.fileNames().getFirst()), target.format());
         }
         if (SupportedSettings.anyIn(wholeStack)) {
-            var supported = new SupportedSettings(isProject() ? target.format() : lowestManagerFormat(context));
+            var supported =
+                    new SupportedSettings(isProject() ? target.format() : lowestManagerFormat(connection.client()));
             notes = notes.and(supported.warnings(selection.apply(wholeStack)));
             wholeStack = supported.apply(wholeStack);
         }
@@ -191,12 +261,12 @@ public final class StackInput {
         var largeUploads = binds.largeUploads().stream()
                 .filter(upload -> !selection.isPartial() || sources.contains(upload.name()))
                 .toList();
-        var skipped = skippedServices(context, spec, defined);
+        var skipped = skippedServices(connection, spec, defined);
         var locations = new TreeMap<String, SourceLocation>();
         file.services().forEach((name, service) -> locations.put(name, DiagnosticAnnotations.location(service.span())));
         locations.keySet().removeIf(name -> skipped.contains(stack + "_" + name));
         var source = DeploySources.find(
-                context,
+                connection,
                 stack,
                 Path.of(files.fileNames().getFirst())
                         .toAbsolutePath()
@@ -252,18 +322,15 @@ public final class StackInput {
     }
 
     /** The argument of {@code docker compose up} is a service, so a service's name must not silently create a stack. */
-    private void refuseAmbiguousName(CommandContext context, String name, Optional<String> projectName)
+    private void refuseAmbiguousName(SharedConnection connection, String name, Optional<String> projectName)
             throws CommandException, ClusterException, InterruptedException {
-        try (var client = context.connect()) {
-            var stacks = client.stacks().stream()
-                    .map(summary -> summary.stack().name())
-                    .toList();
-            // `-c FILE STACK` is docker stack's form, and is in doubt only if it would deploy a second copy.
-            if (stacks.contains(name)
-                    || (compose.hasFiles()
-                            && projectName.filter(stacks::contains).isEmpty())) {
-                return;
-            }
+        var client = connection.client();
+        var stacks =
+                client.stacks().stream().map(summary -> summary.stack().name()).toList();
+        // `-c FILE STACK` is docker stack's form, and is in doubt only if it would deploy a second copy.
+        if (stacks.contains(name)
+                || (compose.hasFiles() && projectName.filter(stacks::contains).isEmpty())) {
+            return;
         }
         throw CommandException.error(
                 name + " is a service of this project, but the argument names a stack; nothing was changed"
@@ -272,7 +339,7 @@ public final class StackInput {
     }
 
     /** Returns the full names of the {@code defined} services that the deploy omits. */
-    private List<String> skippedServices(CommandContext context, StackSpec spec, Set<String> defined)
+    private List<String> skippedServices(SharedConnection connection, StackSpec spec, Set<String> defined)
             throws CommandException, ClusterException, InterruptedException {
         var skipped = new ArrayList<String>();
         defined.forEach(name -> skipped.add(spec.name() + "_" + name));
@@ -280,16 +347,15 @@ public final class StackInput {
         if (skipped.isEmpty() || selection.isPartial()) {
             return skipped;
         }
-        try (var client = context.connect()) {
-            if (Feature.SKIPPED_SERVICES.existsIn(lowestManagerFormat(client))) {
-                return skipped;
-            }
-            // A request that skips services is refused for older managers, so send it only if they would prune one.
-            boolean wouldPrune = prune
-                    && PreparedDeploy.deployedServices(client, spec.name()).stream()
-                            .anyMatch(live -> skipped.contains(live.name()));
-            return wouldPrune ? skipped : List.of();
+        var client = connection.client();
+        if (Feature.SKIPPED_SERVICES.existsIn(lowestManagerFormat(client))) {
+            return skipped;
         }
+        // A request that skips services is refused for older managers, so send it only if they would prune one.
+        boolean wouldPrune = prune
+                && PreparedDeploy.deployedServices(client, spec.name()).stream()
+                        .anyMatch(live -> skipped.contains(live.name()));
+        return wouldPrune ? skipped : List.of();
     }
 
     /**
@@ -308,13 +374,6 @@ public final class StackInput {
         return StandbyLeases.apply(ProjectLifecycle.withLifecycleLabel(withPersistentAnonymousVolumes(stack)));
     }
 
-    private static int lowestManagerFormat(CommandContext context)
-            throws CommandException, ClusterException, InterruptedException {
-        try (var client = context.connect()) {
-            return lowestManagerFormat(client);
-        }
-    }
-
     static int lowestManagerFormat(ClusterClient client) throws ClusterException, InterruptedException {
         return ManagerFormats.oldest(client.managers().nodes())
                 .map(ManagerFormats::of)
@@ -324,12 +383,11 @@ public final class StackInput {
     /** {@code format} is that of the oldest manager. */
     private record Target(int format, DeployedBinds binds) {}
 
-    private static Target fetchTarget(CommandContext context, String stack, ComposeFile file)
+    private static Target fetchTarget(SharedConnection connection, String stack, ComposeFile file)
             throws CommandException, ClusterException, InterruptedException {
-        try (var client = context.connect()) {
-            int format = lowestManagerFormat(client);
-            return new Target(format, fetchDeployedBinds(client, format, stack, file));
-        }
+        var client = connection.client();
+        int format = lowestManagerFormat(client);
+        return new Target(format, fetchDeployedBinds(client, format, stack, file));
     }
 
     private static DeployedBinds fetchDeployedBinds(ClusterClient client, int format, String stack, ComposeFile file)
@@ -347,7 +405,13 @@ public final class StackInput {
         }
         try {
             var current = client.revisions().describe(stack);
-            return new DeployedBinds(volumes, current.services(), current.configs(), supportsSync);
+            return new DeployedBinds(
+                    volumes,
+                    current.services(),
+                    current.configs(),
+                    supportsSync,
+                    (name, version) ->
+                            DeployedConfigs.find(client, name, version.value()).map(StoredContent::content));
         } catch (ClusterException failure) {
             if (failure.reason() != ClusterException.Reason.NOT_FOUND) {
                 throw failure;
@@ -359,6 +423,11 @@ public final class StackInput {
     /** Sends credentials as if {@code --with-registry-auth} had been given. */
     public void enableRegistryAuth() {
         registryAuth = true;
+    }
+
+    /** Asks no registry, as if {@code --resolve-image never} had been given. */
+    public void keepImageTags() {
+        resolveImage = "never";
     }
 
     /** Builds as if {@code --build} had been given. */

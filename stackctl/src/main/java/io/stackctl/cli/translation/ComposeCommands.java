@@ -78,9 +78,6 @@ final class ComposeCommands {
             return;
         }
         advice.note("It also deletes the stack's history and secrets. For a pause, run: stackctl stop");
-        if (advice.hasOption("--volumes")) {
-            advice.note("Unlike Compose, it also deletes what containers wrote to bound directories.");
-        }
     }
 
     private static void selectServices(Advice advice) {

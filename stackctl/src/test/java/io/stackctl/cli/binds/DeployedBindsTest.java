@@ -8,6 +8,7 @@ import io.stackctl.spec.FileReference;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.archive.ArchiveConfigs;
 import io.stackctl.spec.archive.ArchiveEntry;
+import io.stackctl.spec.archive.ArchiveLimits;
 import io.stackctl.spec.archive.InvalidArchive;
 import io.stackctl.spec.archive.Manifest;
 import java.io.IOException;
@@ -16,6 +17,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -122,8 +125,42 @@ class DeployedBindsTest {
     }
 
     @Test
+    void aLargeUploadWithIgnoredFilesIsKeptOnlyAsAWhole() throws IOException {
+        var noise = new byte[ArchiveLimits.STACK_BYTES + 1];
+        new Random(1).nextBytes(noise);
+        project.write(".gitignore", "*.bin");
+        var model = Files.write(project.write("models/a.bin", ""), noise);
+        var first = project.resolve("./models:/models:ro");
+        var stack = first.stack().orElseThrow();
+        var deployed = new DeployedBinds(
+                Map.of(),
+                stack.services(),
+                stack.configs(),
+                true,
+                (name, _) -> Optional.ofNullable(first.archives().get(name)));
+        assertThat(first.largeUploads()).hasSize(1);
+
+        Files.delete(model);
+        assertThat(project.resolve(deployed, "./models:/models:ro")
+                        .stack()
+                        .orElseThrow()
+                        .configs())
+                .isEqualTo(stack.configs());
+
+        project.write("models/index.txt", "new");
+        assertThat(project.resolve(deployed, "./models:/models:ro")
+                        .diagnostics()
+                        .errors())
+                .singleElement()
+                .asString()
+                .contains("large upload");
+    }
+
+    @Test
     void anUploadThatIsMissingHereDoesNotBecomeAnEmptyFile() throws IOException {
         var zone = project.write("zone.db", "www IN A 192.0.2.1");
+        assertThat(deploy("{type: bind, source: ./zone.db, target: /etc/zone.db, x-bind: upload}"))
+                .isEmpty();
         assertThat(deploy("./zone.db:/etc/zone.db")).isEmpty();
 
         Files.delete(zone);

@@ -69,7 +69,7 @@ class ProjectBindsTest {
             a/b/.gitkeep | | ./a/b:/data | volume shop_dir.a.b (no local files to upload)
             data/PG_VERSION | data/ | ./data:/data | volume shop_dir.data (ignored by git)
             data/x data/.gitkeep | data/x | ./data:/data | volume shop_dir.data (its contents are ignored by git)
-            nginx.conf | | ./nginx.conf:/etc/nginx/nginx.conf | uploaded (1 file, 1B); each task writes to its own copy
+            nginx.conf | | ./nginx.conf:/etc/nginx/nginx.conf | (keeps what tasks write); uploaded (1 file
             | | ./acme.json:/etc/traefik/acme.json | (keeps what tasks write); no content is sent
             | | ./graph.db:/data | (no local files to upload)
             state.json | | ./state.json:/app/state.json | (keeps what tasks write); uploaded (1 file

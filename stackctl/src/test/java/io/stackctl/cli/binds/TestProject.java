@@ -72,6 +72,6 @@ record TestProject(Path directory) {
         var stack = StackConverter.convert("shop", file, files, Reading.PROJECT)
                 .stack()
                 .orElseThrow();
-        return ProjectBinds.resolve(file, stack, directory, deployed);
+        return ProjectBinds.resolve(file, stack, directory, deployed, List.of());
     }
 }

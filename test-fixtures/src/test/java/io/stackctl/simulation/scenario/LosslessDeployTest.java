@@ -73,19 +73,13 @@ class LosslessDeployTest {
     }
 
     @Test
-    void anAddedOrForgottenProjectOptionIsALoss() {
+    void aChangeBetweenStackAndProjectIsNoLossBecauseItIsAlwaysExplicit() {
         String file = "services: {web: {image: good}, db: {image: good, restart: always}}";
         cluster.deploy(stack(file));
-        assertThat(lossy(project(file)).warnings())
-                .satisfiesExactly(
-                        text -> assertThat(text).contains("shop_db, shop_web from a plain stack to a project"),
-                        text -> assertThat(text).startsWith("the restart policy of shop_web changes from any to none"));
+        assertThat(lossless(project(file)).warnings()).isEmpty();
 
         cluster.deploy(project(file));
-        assertThat(lossy(stack(file)).warnings())
-                .satisfiesExactly(
-                        text -> assertThat(text).endsWith("deploy with --project"),
-                        text -> assertThat(text).startsWith("the restart policy of shop_web changes from none to any"));
+        assertThat(lossless(stack(file)).warnings()).isEmpty();
     }
 
     @Test

@@ -4,7 +4,6 @@ import com.google.protobuf.ByteString;
 import io.stackctl.cluster.Bytes;
 import io.stackctl.cluster.CanarySize;
 import io.stackctl.cluster.ClusterState;
-import io.stackctl.cluster.Limits;
 import io.stackctl.cluster.RequestId;
 import io.stackctl.cluster.format.Feature;
 import io.stackctl.cluster.reason.RevisionOrigin;
@@ -156,7 +155,7 @@ final class DeployRequests {
                 message.getAllowPending(),
                 message.getPlanId().isEmpty() ? Optional.empty() : Optional.of(message.getPlanId()),
                 StackCodec.onFailure(message.getOnFailure()),
-                message.getKeep() == 0 ? Limits.STACK_REVISIONS : message.getKeep(),
+                message.getKeep(),
                 message.getCanary() == 0
                         ? Optional.empty()
                         : Optional.of(new CanarySize(message.getCanary(), message.getCanaryPercent())),

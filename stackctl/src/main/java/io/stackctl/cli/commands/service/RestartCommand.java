@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
             "  stackctl restart demo",
             "  stackctl restart demo_worker demo_mail",
             "",
-            "Tasks are replaced as in a rolling update, and stopped services are started. Changes to the compose files are not applied.",
+            "Tasks are replaced as in a rolling update, and stopped services are started. Changes to the compose files and to a project's bound files need a deploy; a warning names the bound files that differ.",
             "Jobs and the services of the project's inactive profiles restart only if you name them. With --detach, all services restart at once."
         })
 public final class RestartCommand implements Callable<Integer>, ProjectCommand {
@@ -71,6 +71,7 @@ public final class RestartCommand implements Callable<Integer>, ProjectCommand {
             if (!noDependents) {
                 plan.addDependents();
             }
+            List<ServiceState> restarted = plan.remainingServices();
             while (!plan.remaining().isEmpty()) {
                 ExitCode code = restart(client, plan.takeNext());
                 if (code != ExitCode.SUCCESS) {
@@ -78,6 +79,7 @@ public final class RestartCommand implements Callable<Integer>, ProjectCommand {
                     return code.number();
                 }
             }
+            EditedFiles.notices(context, client, restarted).forEach(context::printNotice);
         }
         return ExitCode.SUCCESS.number();
     }

@@ -119,6 +119,12 @@ final class RestartPlan {
         }
     }
 
+    List<ServiceState> remainingServices() {
+        return all.values().stream()
+                .filter(service -> remaining.contains(service.name()))
+                .toList();
+    }
+
     List<String> remaining() {
         return List.copyOf(remaining);
     }

@@ -1,9 +1,9 @@
 package io.stackctl.cli.commands.stack;
 
 import io.stackctl.cli.client.ClusterClient;
+import io.stackctl.cli.client.DeployedConfigs;
 import io.stackctl.cli.client.Responses.StoredContent;
 import io.stackctl.cli.client.connection.ClusterException;
-import io.stackctl.cli.client.state.ContentKind;
 import io.stackctl.cli.compose.PreparedDeploy;
 import io.stackctl.plan.FieldChange;
 import io.stackctl.plan.ObjectKind;
@@ -22,7 +22,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -80,7 +79,7 @@ final class ContentDiffs {
         var name = step.subject().name();
         var updated = deploy.request().configs().get(name);
         try {
-            var deployed = deployed(step);
+            var deployed = DeployedConfigs.find(client, name, step.before());
             if (deployed.isEmpty() || updated == null) {
                 return List.of("(not shown: the deployed version is not available)");
             }
@@ -94,27 +93,6 @@ final class ContentDiffs {
             // The plan is complete without the contents.
             return List.of("(not shown: cannot read the deployed version: " + failure.getMessage() + ")");
         }
-    }
-
-    private Optional<StoredContent> deployed(PlanStep.NewVersion step) throws ClusterException, InterruptedException {
-        var newest = find(step, List.of(step.subject().name()));
-        if (newest.isPresent()) {
-            return newest;
-        }
-        // After a rollback, the deployed version is not the newest. Only the full list has its ID, but omits archives.
-        var listed = find(step, List.of());
-        return listed.filter(ContentDiffs::isArchive).isPresent()
-                ? find(step, List.of(listed.orElseThrow().id()))
-                : listed;
-    }
-
-    private Optional<StoredContent> find(PlanStep.NewVersion step, List<String> namesOrIds)
-            throws ClusterException, InterruptedException {
-        return client.contents(ContentKind.CONFIG, namesOrIds).contents().stream()
-                .filter(config -> config.name().equals(step.subject().name()))
-                .filter(config -> config.version().startsWith(step.before())
-                        || config.version().startsWith(ArchiveConfigs.DRIVER + ":" + step.before()))
-                .findFirst();
     }
 
     private static boolean isArchive(StoredContent config) {

@@ -9,6 +9,7 @@ import io.stackctl.cli.client.StackLock;
 import io.stackctl.cli.client.connection.ClassPreloading;
 import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.compose.PreparedDeploy;
+import io.stackctl.cli.compose.SharedConnection;
 import io.stackctl.cli.compose.StackInput;
 import io.stackctl.cli.framework.AcceptOption;
 import io.stackctl.cli.framework.AliasAware;
@@ -118,7 +119,10 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand, G
                     + "rollout until stackctl promote or stackctl abort")
     private @Nullable CanarySize canary;
 
-    @Option(names = "--keep", paramLabel = "N", description = "Number of revisions to keep for rollback (default: 10)")
+    @Option(
+            names = "--keep",
+            paramLabel = "N",
+            description = "Number of revisions to keep for rollback; the stack remembers it (default: 10)")
     private int keep;
 
     @Option(
@@ -162,7 +166,7 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand, G
 
     @Override
     public String argumentDefaultHelp() {
-        return "with --project, the project's name";
+        return "for a project, its name";
     }
 
     @Override
@@ -211,15 +215,21 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand, G
         }
         var settings = new Requests.DeploySettings(
                         plan, Optional.ofNullable(onFailure), keep, Optional.ofNullable(canary))
+                .accepting(accept.given())
                 .withTimeout(wait.givenTimeLimit().filter(_ -> !wait.detach));
-        var preloading = ClassPreloading.load(context.host());
-        var prepared = prepare(settings);
+        ClassPreloading.loadForFiles();
+        try (var connection = new SharedConnection(context)) {
+            return run(connection, prepare(connection, settings));
+        }
+    }
+
+    private int run(SharedConnection connection, PreparedDeploy prepared) throws Exception {
         prepared.notes().text().forEach(context::printNotice);
         var locations = prepared.locations();
         var inner = wait.printer(context, stack, locations);
         var printer = report.wrap(context, inner, stack, List.copyOf(locations.keySet()));
-        preloading.await();
-        try (var client = context.connect()) {
+        try {
+            var client = connection.client();
             // Builds come before the lock, so that other deploys do not wait for them.
             var built = buildAndUpload(client, prepared, printer);
             return deploy(client, built, printer).number();
@@ -231,14 +241,14 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand, G
         }
     }
 
-    private PreparedDeploy prepare(Requests.DeploySettings settings)
+    private PreparedDeploy prepare(SharedConnection connection, Requests.DeploySettings settings)
             throws CommandException, ClusterException, InterruptedException {
         try {
-            if (isUpWithoutFiles()) {
+            if (isUpWithoutFiles() && !input.projectName(context).equals(Optional.of(stack))) {
                 throw CommandException.error("specify a Compose file (with --compose-file), or use --project\n"
                         + upProjectHint() + " --service " + stack);
             }
-            return input.prepare(context, stack, allowPending || wait.detach, message, settings);
+            return input.prepare(context, connection, stack, allowPending || wait.detach, message, settings);
         } catch (CommandException | ClusterException refused) {
             var quietPrinter = ProgressPrinters.quiet(context.terminal().err(), stack);
             report.wrap(context, quietPrinter, stack, List.of()).onFinished(Optional.ofNullable(refused.getMessage()));

@@ -1,9 +1,12 @@
 package io.stackctl.cli.commands.stack;
 
 import io.stackctl.cli.build.ProjectImages;
+import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.Requests;
 import io.stackctl.cli.client.connection.ClassPreloading;
 import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.cli.compose.PreparedDeploy;
+import io.stackctl.cli.compose.SharedConnection;
 import io.stackctl.cli.compose.StackInput;
 import io.stackctl.cli.framework.AcceptOption;
 import io.stackctl.cli.framework.CommandContext;
@@ -86,7 +89,7 @@ public final class DiffCommand implements Callable<Integer>, ProjectCommand, Gro
 
     @Override
     public String argumentDefaultHelp() {
-        return "with --project, the project's name";
+        return "for a project, its name";
     }
 
     @Override
@@ -106,8 +109,14 @@ public final class DiffCommand implements Callable<Integer>, ProjectCommand, Gro
     public Integer call() throws Exception {
         ClassPreloading.loadForFiles();
         var settings = new Requests.DeploySettings("", Optional.empty(), 0).accepting(accept.given());
-        var prepared = input.prepare(context, stack, allowPending, "", settings);
-        try (var client = context.connect()) {
+        try (var connection = new SharedConnection(context)) {
+            var prepared = input.prepare(context, connection, stack, allowPending, "", settings);
+            return printPlan(connection.client(), prepared);
+        }
+    }
+
+    private int printPlan(ClusterClient client, PreparedDeploy prepared) throws Exception {
+        try {
             prepared.checkSkippedServices(client);
             var built = prepared.buildAndUpload(context, client, ProjectImages.Delivery.NONE, false);
             var preview = client.plan(built.withInputs(client).request());

@@ -4,6 +4,7 @@ import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.commands.volume.VolumeRemoval;
 import io.stackctl.cli.compose.LocalProject;
+import io.stackctl.cli.framework.AliasAware;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.framework.Confirmation;
@@ -32,9 +33,10 @@ import picocli.CommandLine.Parameters;
             "Removes the stack's services, networks, secrets, configs, uploaded images and history, so it cannot be "
                     + "rolled back; to keep them, use stackctl stop instead.",
             "Waits until all tasks have stopped. The data in named volumes is kept unless you use --volumes.",
+            "As in Compose, 'down --volumes' keeps the data of a project's bind mounts, such as ./data; 'rm --volumes' deletes that too.",
             "External objects are never removed."
         })
-public final class RemoveStacksCommand implements Callable<Integer>, ProjectCommand {
+public final class RemoveStacksCommand implements Callable<Integer>, ProjectCommand, AliasAware {
 
     private final CommandContext context;
 
@@ -59,8 +61,15 @@ public final class RemoveStacksCommand implements Callable<Integer>, ProjectComm
 
     private boolean fromProject;
 
+    private boolean invokedAsDown;
+
     public RemoveStacksCommand(CommandContext context) {
         this.context = context;
+    }
+
+    @Override
+    public void invokedAs(String name) {
+        invokedAsDown = name.equals("down");
     }
 
     @Override
@@ -87,9 +96,8 @@ public final class RemoveStacksCommand implements Callable<Integer>, ProjectComm
         // An unset variable in a script looks like an omitted stack name, and must not delete the volumes of the
         // project in the working directory.
         if (fromProject && volumes && yes) {
-            throw CommandException.error(
-                    "to delete volumes without confirmation, name the stack: stackctl rm --volumes --yes "
-                            + stacks.getFirst());
+            throw CommandException.error("to delete volumes without confirmation, name the stack: stackctl "
+                    + (invokedAsDown ? "down" : "rm") + " --volumes --yes " + stacks.getFirst());
         }
         try (var client = context.connect()) {
             if (fromProject) {
@@ -128,7 +136,7 @@ public final class RemoveStacksCommand implements Callable<Integer>, ProjectComm
     }
 
     private ExitCode removeWithVolumes(ClusterClient client) throws Exception {
-        var volumeRemoval = VolumeRemoval.ofStacks(context, client, stacks);
+        var volumeRemoval = VolumeRemoval.ofStacks(context, client, stacks, invokedAsDown);
         if (!yes) {
             volumeRemoval.confirm();
         }
@@ -140,6 +148,10 @@ public final class RemoveStacksCommand implements Callable<Integer>, ProjectComm
         long count = volumeRemoval.volumeCount();
         if (count > 0 && !wait.suppressesTextProgress()) {
             context.printNotice("removed " + count + (count == 1 ? " volume" : " volumes"));
+        }
+        if (!volumeRemoval.keptBinds().isEmpty()) {
+            context.printNotice("kept the data of bind mounts in " + String.join(", ", volumeRemoval.keptBinds())
+                    + "; to delete it, run: stackctl rm --volumes " + String.join(" ", stacks));
         }
         return code;
     }

@@ -1,5 +1,6 @@
 package io.stackctl.cli.commands.volume;
 
+import io.stackctl.cli.binds.ProjectBinds;
 import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.client.state.VolumeState;
@@ -8,6 +9,7 @@ import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.framework.Confirmation;
 import io.stackctl.policy.VolumeDeletion;
 import io.stackctl.spec.Namespace;
+import io.stackctl.spec.project.SourceLabel;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -23,6 +25,7 @@ public final class VolumeRemoval {
     private final CommandContext context;
     private final ClusterClient client;
     private final List<Entry> entries = new ArrayList<>();
+    private final List<String> keptBinds = new ArrayList<>();
 
     private record Entry(String volume, String stack, VolumeState.Copy copy, String description) {}
 
@@ -31,8 +34,12 @@ public final class VolumeRemoval {
         this.client = client;
     }
 
-    /** Selects the volumes that the stacks own. External volumes, and those that other services mount, are left out. */
-    public static VolumeRemoval ofStacks(CommandContext context, ClusterClient client, List<String> stacks)
+    /**
+     * Selects the volumes that the stacks own. External volumes, and those that other services mount, are left out.
+     * With {@code keepsBinds}, so are those that replace bind mounts.
+     */
+    public static VolumeRemoval ofStacks(
+            CommandContext context, ClusterClient client, List<String> stacks, boolean keepsBinds)
             throws CommandException, ClusterException, InterruptedException {
         var listed = client.volumes().list(List.of(), true);
         VolumeCopies.printWarnings(context, listed);
@@ -55,6 +62,8 @@ public final class VolumeRemoval {
                         "Keeping volume " + volume.name() + ", which is also used by " + String.join(", ", others));
             } else if (volume.copies().stream().anyMatch(copy -> !copy.driver().equals("local"))) {
                 context.printNotice("Keeping volume " + volume.name() + ", which belongs to a volume plugin");
+            } else if (keepsBinds && replacesBind(volume)) {
+                removal.keptBinds.add(volume.name());
             } else {
                 removal.add(volume, volume.copies());
             }
@@ -76,6 +85,18 @@ public final class VolumeRemoval {
                         + ". Nothing was removed. To remove the stack and keep its volumes, omit --volumes");
             }
         }
+    }
+
+    /** The name counts too, because an imported volume has no labels, and a node that is down reports none. */
+    private static boolean replacesBind(VolumeState volume) {
+        return volume.name().startsWith(volume.stack() + "_" + ProjectBinds.VOLUME_PREFIX)
+                || volume.copies().stream()
+                        .anyMatch(copy -> SourceLabel.of(copy.labels()).isPresent());
+    }
+
+    /** Returns the volumes that were left out because they replace bind mounts. */
+    public List<String> keptBinds() {
+        return List.copyOf(keptBinds);
     }
 
     void add(VolumeState volume, List<VolumeState.Copy> copies) {
