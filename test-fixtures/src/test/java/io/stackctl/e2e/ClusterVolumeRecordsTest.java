@@ -8,6 +8,7 @@ import io.stackctl.fixtures.engine.TestImages;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -60,6 +61,22 @@ class ClusterVolumeRecordsTest {
             worker.awaitDaemon();
             cluster.awaitWhole();
         }
+    }
+
+    @Test
+    void theSearchForAVolumeWaitsForANodeThatIsRestarting() {
+        Path file = manager.write("late.yml", STACK.formatted(TestImages.IDLE, "replicated", "{}"));
+        write(worker, "late_data", "worker");
+        worker.daemon().kill();
+        var deploy = CompletableFuture.supplyAsync(
+                () -> manager.run("deploy", "--resolve-image", "never", "-c", file.toString(), "late"));
+        worker.startDaemon();
+        worker.awaitDaemon();
+
+        assertThat(deploy.join().code()).as(deploy.join().all()).isZero();
+        assertThat(read("late_db")).isEqualTo("worker");
+        cluster.awaitWhole();
+        manager.good("rm", "--volumes", "--yes", "late");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.stackctl.node.volume.manager;
 
+import io.grpc.Context;
 import io.grpc.StatusException;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Grant;
@@ -51,6 +52,10 @@ public final class VolumeDiscovery implements VolumeSurvey {
                 throw Refusals.refused(String.join("\n", unsearched));
             }
             Thread.sleep(VolumeLimits.DISCOVERY_PAUSE);
+            // A deploy that the user has interrupted must not be applied a minute later.
+            if (Context.current().isCancelled()) {
+                throw ClientProgress.disconnected();
+            }
         }
     }
 

@@ -25,8 +25,8 @@ final class VolumeLimits {
     /** How long a deploy waits for the nodes to report the volumes that have no location yet. */
     static final Duration DISCOVERY_TIMEOUT = Duration.ofSeconds(5);
 
-    /** How long a search is repeated for a silent node. By default, a dead node is marked down within this time. */
-    static final Duration DISCOVERY_WAIT = Duration.ofSeconds(20);
+    /** How long a search is repeated for a silent node. By default, even a node whose daemon was stopped is marked down within this time. */
+    static final Duration DISCOVERY_WAIT = Duration.ofSeconds(70);
 
     static final Duration DISCOVERY_PAUSE = Duration.ofMillis(500);
 
