@@ -95,6 +95,7 @@ public final class RestorePlanner {
         }
         List<PlannedRestore> restores = place(matches);
         warnAboutIncompleteRestores(restores);
+        warnAboutOmittedVolumes(available, renaming);
         for (PlannedRestore planned : restores) {
             warnAboutOrigin(planned, planned.snapshotIn(snapshots).orElseThrow());
             warnIfUnmounted(planned.volume());
@@ -401,6 +402,28 @@ public final class RestorePlanner {
                     warnings.add("volume " + name + " on node " + VolumeReasons.name(state, node)
                             + " has no matching backup, and stays as it is");
                     if (isExpectedBack(name, node)) {
+                        withoutBackup.add(name);
+                    }
+                }
+            }
+        }
+    }
+
+    /** With {@code --as}, names the volumes of the original that the copy does not get, because they have no backup. */
+    private void warnAboutOmittedVolumes(List<Match> available, Renaming renaming) {
+        List<PlannedRestore> saved = available.stream().map(Match::planned).toList();
+        if (renaming.oldPrefix().equals(renaming.newPrefix())) {
+            return;
+        }
+        for (BackupSource source : sources) {
+            if (!source.stacks().contains(options.target())) {
+                continue;
+            }
+            for (String name : source.names()) {
+                Optional<String> copy = renaming.apply(name).filter(renamed -> !includesVolume(saved, renamed));
+                if (copy.isPresent()) {
+                    warnings.add("volume " + name + " has no matching backup, so " + copy.get() + " is not restored");
+                    if (!options.exact()) {
                         withoutBackup.add(name);
                     }
                 }

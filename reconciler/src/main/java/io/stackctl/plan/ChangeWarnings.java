@@ -30,7 +30,7 @@ final class ChangeWarnings {
                 .filter(loss -> !reportsInputs
                         || !(loss instanceof SettingLoss.Variables || loss instanceof SettingLoss.MountedFile))
                 .forEach(loss -> warnings.add(loss.message()));
-        warnings.addAll(ServiceWarnings.restoredSecrets(draft));
+        RestoredSecrets.note(draft).ifPresent(warnings::add);
         warnings.addAll(StandbyWarnings.of(draft, after));
         warnings.addAll(StandbyRemovals.warnings(draft.state(), draft.changes));
         warnings.addAll(BackupRemovals.warnings(draft.state(), draft.changes));

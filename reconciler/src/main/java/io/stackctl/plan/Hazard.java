@@ -21,6 +21,7 @@ public record Hazard(Kind kind, String subject, String harm, List<String> remedi
         DOWNTIME,
         TAKEOVER,
         EXPOSE,
+        SECRET,
         OVERLAP;
 
         public String text() {

@@ -6,7 +6,7 @@ import java.util.stream.Collectors;
 
 /** Describes hazards to users. */
 public final class HazardText {
-    private static final int MAX_DESCRIBED = 20;
+    static final int MAX_DESCRIBED = 20;
 
     private HazardText() {}
 
@@ -25,8 +25,11 @@ public final class HazardText {
     /** Like {@link #withLabel}, for the label of another kind of object. */
     public static List<String> withLabelOf(String object, List<Hazard> hazards) {
         var lines = new ArrayList<>(lines(hazards));
-        lines.add("  If this is intended, add the " + object + " label: " + Consent.LABEL + "="
-                + String.join(",", tokens(hazards)));
+        // A rollback sends no spec that could have the label.
+        if (hazards.stream().anyMatch(hazard -> hazard.kind() != Hazard.Kind.SECRET)) {
+            lines.add("  If this is intended, add the " + object + " label: " + Consent.LABEL + "="
+                    + String.join(",", tokens(hazards)));
+        }
         return lines;
     }
 

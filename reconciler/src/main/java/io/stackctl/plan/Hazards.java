@@ -6,8 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Finds the hazards of a deploy, or of a change to one service. A rollback has none of these, because nothing may block
- * the way back.
+ * Finds the hazards of a deploy, or of a change to one service. A rollback has none of these, only those of
+ * {@link RestoredSecrets}.
  */
 final class Hazards {
     private Hazards() {}

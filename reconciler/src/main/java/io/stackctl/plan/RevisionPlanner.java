@@ -44,6 +44,7 @@ final class RevisionPlanner {
     private final ClusterState state;
     private final Birth rolloutStart;
     private final Instant now;
+    private final boolean keepsSecrets;
     private final TreeSet<String> keptVolumes = new TreeSet<>();
     private final List<String> keptRepairs = new ArrayList<>();
     private final List<SpecKey> keptRepairSpecs = new ArrayList<>();
@@ -54,6 +55,12 @@ final class RevisionPlanner {
      * count toward them.
      */
     RevisionPlanner(PlanDraft draft, Birth rolloutStart) {
+        this(draft, rolloutStart, /* keepsSecrets= */ false);
+    }
+
+    /** With {@code keepsSecrets}, the restored specs get the secrets that their services have now. */
+    RevisionPlanner(PlanDraft draft, Birth rolloutStart, boolean keepsSecrets) {
+        this.keepsSecrets = keepsSecrets;
         this.draft = draft;
         this.state = draft.state();
         this.rolloutStart = rolloutStart;
@@ -62,7 +69,7 @@ final class RevisionPlanner {
 
     /** Rolls the service back to a stored spec, or to a new version if the result differs from the stored spec. */
     void rollBack(Service live, SpecKey key, ServiceSpec wanted, RolloutCause cause, boolean start) {
-        var spec = keepDrivers(wanted);
+        var spec = keepDrivers(withSecrets(wanted));
         var running = state.spec(live);
         boolean stored = key.service().equals(live.id()) && state.spec(key).equals(spec);
         var rolledBack = live.back(stored ? key.version() : draft.nextVersion(live), rollbackProgress(spec, cause), now)
@@ -74,6 +81,15 @@ final class RevisionPlanner {
                         ? ServiceStartStep.step(state, planned, running, spec)
                         : ServiceStartStep.changeStep(
                                 state, planned, running, spec, EndedSlots.count(state, live, spec, now)));
+    }
+
+    boolean keepsSecrets() {
+        return keepsSecrets;
+    }
+
+    /** Returns the stored spec with the secrets that a rollback to it gives the service. */
+    ServiceSpec withSecrets(ServiceSpec stored) {
+        return keepsSecrets ? CurrentSecrets.applyTo(draft, stored) : stored;
     }
 
     private ServiceSpec keepDrivers(ServiceSpec wanted) {
@@ -133,7 +149,7 @@ final class RevisionPlanner {
 
     /** Recreates a removed service, with its previous registry credentials. */
     void recreate(SpecKey key, RolloutCause cause) {
-        var spec = keepDrivers(state.spec(key));
+        var spec = keepDrivers(withSecrets(state.spec(key)));
         var service = draft.newService(draft.newKey(), spec, rollbackProgress(spec, cause));
         draft.put(PlannedService.created(service, spec));
         copyRegistryCredentials(key.service(), service.id());
@@ -233,8 +249,9 @@ final class RevisionPlanner {
         // Nobody waits for the warnings of an automatic rollback, which is planned during a tick.
         boolean automatic = context.origin() instanceof RevisionOrigin.AutomaticRollback;
         List<String> newAddresses = automatic ? VirtualIpWarnings.notRestored(draft) : List.of();
+        Optional<String> secrets = RestoredSecrets.note(draft).filter(_ -> automatic);
         String message = Stream.concat(
-                        Stream.of(context.message() + note),
+                        Stream.concat(Stream.of(context.message() + note), secrets.stream()),
                         Stream.concat(unrestored.stream(), newAddresses.stream())
                                 .limit(MAX_LISTED_UNRESTORED))
                 .filter(part -> !part.isEmpty())
@@ -248,7 +265,7 @@ final class RevisionPlanner {
                 Optional.of(target.number()),
                 draft.services,
                 networks(target),
-                target.secrets().stream().filter(state.secrets()::contains).toList(),
+                CurrentSecrets.ofRestoringRevision(draft, target),
                 target.configs().stream().filter(state.configs()::contains).toList(),
                 StackRevision.Result.ROLLING,
                 onFailure,

@@ -5,8 +5,6 @@ import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.reason.RevisionOrigin;
-import io.stackctl.release.rollback.Rollbacks;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -17,14 +15,6 @@ final class RollbackWarnings {
 
     static List<String> of(PlanDraft draft, Stack stack, StackRevision target) {
         var warnings = new ArrayList<String>();
-        Rollbacks.endedBy(stack, target.number())
-                .filter(rollback -> !StackRollback.haveSameContent(draft.state(), rollback, target))
-                .filter(rollback -> rollback.restores().orElseThrow() < target.number())
-                .ifPresent(rollback -> warnings.add("revision %d was rolled back at %s by %s; this brings it back"
-                        .formatted(
-                                target.number(),
-                                rollback.at().truncatedTo(ChronoUnit.SECONDS),
-                                Rollbacks.requester(rollback))));
         StackRevision current = stack.revisions().getLast();
         warnings.addAll(OverriddenChanges.warnings(draft));
         warnings.addAll(VirtualIpWarnings.notRestored(draft));

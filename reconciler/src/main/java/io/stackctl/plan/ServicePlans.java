@@ -115,6 +115,12 @@ public final class ServicePlans {
         return Hazards.of(draftOf(before, after, requested, accepted), after);
     }
 
+    /** The hazards of a service's rollback. */
+    public static List<Hazard> rollbackHazards(ClusterState before, Service live, Outcome.Accepted accepted) {
+        return RestoredSecrets.ofService(
+                before, live, before.with(accepted.changes()).spec(accepted.service()));
+    }
+
     private static PlanDraft draftOf(
             ClusterState before, ClusterState after, ServiceSpec requested, Outcome.Accepted accepted) {
         Service service = accepted.service();
@@ -191,7 +197,7 @@ public final class ServicePlans {
     }
 
     /** Rolls the service back to its previous spec. No further rollback is possible from there. */
-    public static Outcome rollback(ClusterState state, Service live, PlanContext context) {
+    public static Outcome rollback(ClusterState state, Service live, boolean keepSecrets, PlanContext context) {
         var before = live.previous().filter(version -> state.specs().contains(new SpecKey(live.id(), version)));
         if (before.isEmpty()) {
             return refused(new Refusal.NoPreviousSpec(live.name()));
@@ -205,7 +211,7 @@ public final class ServicePlans {
         if (!recreated.isEmpty()) {
             return new Outcome.Refused(recreated);
         }
-        return withRelease(planRollback(state, live, key, context), edit, context);
+        return withRelease(planRollback(state, live, key, keepSecrets, context), edit, context);
     }
 
     /** Why a failed update cannot roll back to the service's previous spec; empty if it can. */
@@ -220,7 +226,8 @@ public final class ServicePlans {
             // failing tasks and undo the scaling.
             return List.of(new Refusal.NoPreviousSpec(live.name()));
         }
-        return planRollback(state, live, previous, context) instanceof Outcome.Refused(var reasons)
+        return planRollback(state, live, previous, /* keepSecrets= */ false, context)
+                        instanceof Outcome.Refused(var reasons)
                 ? reasons
                 : List.of();
     }
@@ -243,12 +250,13 @@ public final class ServicePlans {
     }
 
     /** As in Docker, tasks of a single service that cannot be placed stay pending. */
-    private static Outcome planRollback(ClusterState state, Service live, SpecKey key, PlanContext context) {
+    private static Outcome planRollback(
+            ClusterState state, Service live, SpecKey key, boolean keepSecrets, PlanContext context) {
         var spec = state.spec(key);
         var draft = draft(state, spec, live.stack(), true, context);
-        new RevisionPlanner(draft, new Birth(state.revision().next(), 0))
-                .rollBack(live, key, spec, new RolloutCause.RollbackRequested(Optional.empty()), false);
-        References.missing(state, spec)
+        var planner = new RevisionPlanner(draft, new Birth(state.revision().next(), 0), keepSecrets);
+        planner.rollBack(live, key, spec, new RolloutCause.RollbackRequested(Optional.empty()), false);
+        References.missing(state, planner.withSecrets(spec))
                 .forEach(subject -> draft.refusals.add(new Refusal.Unknown(subject, Optional.empty())));
         return runChecks(draft);
     }

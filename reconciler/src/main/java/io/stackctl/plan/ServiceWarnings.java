@@ -1,7 +1,6 @@
 package io.stackctl.plan;
 
 import io.stackctl.release.run.RunTemplates;
-import io.stackctl.spec.FileReference;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.PortSpec;
 import io.stackctl.spec.Restart;
@@ -62,30 +61,5 @@ final class ServiceWarnings {
             }
         }
         return warnings;
-    }
-
-    static List<String> restoredSecrets(PlanDraft draft) {
-        var names = new TreeSet<String>();
-        for (PlannedService service :
-                draft.planned.stream().filter(PlannedService::rollsBack).toList()) {
-            for (FileReference secret : service.spec().container().secrets()) {
-                if (service.liveSpec()
-                        .filter(live -> hasOtherVersion(live, secret))
-                        .isPresent()) {
-                    names.add(secret.name());
-                }
-            }
-        }
-        return names.stream()
-                .map(
-                        name -> "secret " + name
-                                + " returns to its value in the restored revision; if you revoked that, deploy with the current one")
-                .toList();
-    }
-
-    private static boolean hasOtherVersion(ServiceSpec live, FileReference secret) {
-        return live.container().secrets().stream()
-                .anyMatch(other -> other.target().equals(secret.target())
-                        && !other.version().equals(secret.version()));
     }
 }

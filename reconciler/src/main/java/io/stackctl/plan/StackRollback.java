@@ -37,28 +37,98 @@ public final class StackRollback {
     public static Planned plan(
             ClusterState state, String name, Optional<Long> to, boolean allowPending, PlanContext context) {
         RollbackIntent intent = to.isPresent() ? new RollbackIntent.ToRevision(to.get()) : new RollbackIntent.Back();
-        return forIntent(state, name, intent, allowPending, context);
+        return forIntent(state, name, intent, new RollbackOptions(allowPending, false, List.of(), false), context);
     }
 
     /** Internal. */
     @SuppressWarnings("exports")
     public static Planned forIntent(
-            ClusterState state, String name, RollbackIntent intent, boolean allowPending, PlanContext context) {
+            ClusterState state, String name, RollbackIntent intent, RollbackOptions options, PlanContext context) {
         Optional<Stack> found = Owners.stack(state, name);
         if (found.isEmpty()) {
             return unknownStack(state, name);
         }
         Stack stack = found.get();
         var planner = new RevisionPlanner(
-                PlanDraft.ofRevision(state, stack, new DeployOptions(true, allowPending), context),
-                new Birth(state.revision().next(), 0));
+                PlanDraft.ofRevision(state, stack, new DeployOptions(true, options.allowPending()), context),
+                new Birth(state.revision().next(), 0),
+                options.keepSecrets());
         Optional<Planned> planned = Release.of(state, stack).flatMap(release -> switch (intent) {
             case RollbackIntent.ToRevision(long number) -> Optional.of(toRevision(planner, stack, number));
             case RollbackIntent.Abort _ -> toPrevious(planner, release, /* keepsUpdates= */ true);
+            case RollbackIntent.Back _
+            when options.followsRefusal() && isSound(release) -> afterRefusal(planner, release);
+            case RollbackIntent.BackFrom _
+            when options.followsRefusal() && isSound(release) -> afterRefusal(planner, release);
             case RollbackIntent.Back _ -> back(planner, release);
             case RollbackIntent.BackFrom seen -> backFrom(planner, release, seen);
         });
         return planned.orElseGet(() -> refused(new Refusal.NothingToGoBackTo(name)));
+    }
+
+    /** Whether the release has neither a failure to undo, nor an unfinished rollback to continue. */
+    private static boolean isSound(Release release) {
+        return release.revision().result() != StackRevision.Result.FAILED
+                && Rollbacks.unfinishedTarget(release.stack()).isEmpty()
+                && release.owned()
+                        .noneMatch(service ->
+                                !service.preDeploy() && Release.failure(service).isPresent());
+    }
+
+    /** In {@code deploy || rollback}, a refused deploy has left nothing to undo, and the release before it is a good one. */
+    private static Optional<Planned> afterRefusal(RevisionPlanner planner, Release release) {
+        Stack stack = RunTemplates.beforeRuns(release.cluster(), release.stack());
+        StackRevision current = stack.revisions().getLast();
+        Optional<StackRevision> previous = current.restores().isPresent()
+                ? lastDifferentBefore(release.cluster(), stack, current)
+                : AcceptedRevisions.rollbackTarget(stack);
+        String advice = previous.map(
+                        target -> ". To undo revision " + current.number() + " anyway, run: " + command(stack, target))
+                .orElse("");
+        return Optional.of(unchanged(
+                planner,
+                "nothing to roll back: your last deploy of " + stack.name() + " was refused and changed nothing"
+                        + advice));
+    }
+
+    /** A plain rollback never returns to a release that was rolled back, so repeating it changes nothing. */
+    private static boolean isFinishedRollback(ClusterState state, Stack stack) {
+        return stack.current()
+                .filter(current -> current.restores().isPresent() && current.result() == StackRevision.Result.SETTLED)
+                .flatMap(current -> AcceptedRevisions.rollbackTarget(stack)
+                        .filter(left -> Rollbacks.source(stack, left) > Rollbacks.source(stack, current)
+                                || haveSameContent(state, current, left)))
+                .isPresent();
+    }
+
+    private static Planned repeated(RevisionPlanner planner, Stack stack) {
+        StackRevision current = stack.revisions().getLast();
+        String advice = lastDifferentBefore(planner.draft.state(), stack, current)
+                .map(older -> ". To go further back, run: " + command(stack, older))
+                .orElse(", and its history has no earlier converged revision that differs");
+        return unchanged(
+                planner,
+                "nothing to roll back: " + stack.name() + " already matches revision "
+                        + current.restores().orElseThrow() + advice);
+    }
+
+    /** The newest converged revision that differs from the rollback, and is older than what the rollback restored. */
+    private static Optional<StackRevision> lastDifferentBefore(
+            ClusterState state, Stack stack, StackRevision rollback) {
+        return stack.revisions().reversed().stream()
+                .filter(other -> other.result() == StackRevision.Result.SETTLED
+                        && Rollbacks.source(stack, other) < Rollbacks.source(stack, rollback)
+                        && !haveSameContent(state, other, rollback))
+                .findFirst();
+    }
+
+    private static String command(Stack stack, StackRevision target) {
+        return "stackctl rollback --to " + target.number() + " " + stack.name();
+    }
+
+    private static Planned unchanged(RevisionPlanner planner, String note) {
+        long current = planner.draft.revision().orElseThrow().number();
+        return planner.plan(current, current, List.of(note));
     }
 
     private static Planned toRevision(RevisionPlanner planner, Stack stack, long number) {
@@ -86,6 +156,13 @@ public final class StackRollback {
         Stack asSeen = stack.withRevisions(stack.revisions().stream()
                 .filter(revision -> revision.number() <= seen.revision())
                 .toList());
+        if (begun.isEmpty()
+                && isFinishedRollback(release.cluster(), RunTemplates.beforeRuns(release.cluster(), asSeen))) {
+            return Optional.of(unchanged(
+                    planner,
+                    "nothing to roll back: revision " + seen.revision()
+                            + " was itself a rollback, and another command has changed " + stack.name() + " since"));
+        }
         return begun.or(() -> AcceptedRevisions.rollbackTarget(RunTemplates.beforeRuns(release.cluster(), asSeen))
                         .map(StackRevision::number))
                 .map(target -> continueTo(planner, release, target));
@@ -99,6 +176,10 @@ public final class StackRollback {
         if (release.state() == ReleaseState.SETTLED && RollbackCompletion.hasFailedUpdate(release)) {
             return Optional.of(
                     RollbackCompletion.plan(planner, release, release.revision().number()));
+        }
+        Stack deployed = RunTemplates.beforeRuns(release.cluster(), release.stack());
+        if (isFinishedRollback(release.cluster(), deployed)) {
+            return Optional.of(repeated(planner, deployed));
         }
         return toPrevious(planner, release, /* keepsUpdates= */ false);
     }
@@ -117,7 +198,10 @@ public final class StackRollback {
         return switch (release.on(ReleaseOperation.ROLLBACK)) {
             case CANCEL -> ReleaseCancellation.abort(planner, release);
             case UNDO ->
-                lastSettled.map(target -> ReleaseUndo.requested(planner, release, cause(target), keepsUpdates));
+                // An undo records the old specs in its revision, so a later rollback would lose the kept secrets.
+                lastSettled.map(target -> planner.keepsSecrets()
+                        ? restore(planner, release.stack(), target)
+                        : ReleaseUndo.requested(planner, release, cause(target), keepsUpdates));
             case RESTORE ->
                 AcceptedRevisions.rollbackTarget(RunTemplates.beforeRuns(release.cluster(), release.stack()))
                         .map(target -> restore(planner, release.stack(), target));
@@ -152,7 +236,24 @@ public final class StackRollback {
                     Stream.of(nothingToRollBack(state, stack, target)), KeptLabels.warning(state, target).stream());
             return planner.plan(current, current, warnings.toList()); // Creates no revision.
         }
-        return planner.planRestore(stack, target, Optional.empty());
+        if (planner.draft.changes.isEmpty() && hasRestoredWithCurrentSecrets(planner, stack, target)) {
+            return Rollbacks.isUnfinished(stack.revisions().getLast())
+                    ? RollbackCompletion.withoutRevision(planner, stack, target.number())
+                    : repeated(planner, stack);
+        }
+        List<Hazard> hazards = RestoredSecrets.ofStack(planner.draft, stack, target);
+        Planned planned = planner.planRestore(stack, target, Optional.empty());
+        return planned instanceof Planned.Accepted(var plan)
+                ? new Planned.Accepted(plan.withHazards(hazards))
+                : planned;
+    }
+
+    private static boolean hasRestoredWithCurrentSecrets(RevisionPlanner planner, Stack stack, StackRevision target) {
+        StackRevision current = stack.revisions().getLast();
+        return planner.keepsSecrets()
+                && current.result() != StackRevision.Result.FAILED
+                && current.restores().equals(Optional.of(target.number()))
+                && current.services().equals(planner.draft.services);
     }
 
     private static boolean isRestoring(ClusterState state, Stack stack, StackRevision target) {
@@ -186,7 +287,7 @@ public final class StackRollback {
         for (StackRevision other : stack.revisions().reversed()) {
             if (other.result() == StackRevision.Result.SETTLED && !haveSameContent(state, other, target)) {
                 return unchanged + ". The last converged revision that differs is " + other.number()
-                        + "; restore it with: stackctl rollback --to " + other.number() + " " + stack.name();
+                        + "; restore it with: " + command(stack, other);
             }
         }
         return unchanged + ", and no converged revision in its history differs";
@@ -201,6 +302,10 @@ public final class StackRollback {
                     planner.keep(sameSpec.live(), cause, /* start= */ true);
                 }
             }
+            case Restoration.Back(var name, var live, var key)
+            when planner.withSecrets(planner.draft.state().spec(key))
+                    .equals(planner.draft.state().spec(live)) ->
+                restoreService(planner, new Restoration.There(name, live, live.spec()), cause);
             case Restoration.Back otherSpec -> rollBack(planner, otherSpec.live(), otherSpec.key(), cause);
             case Restoration.Missing removed -> restoreRemoved(planner, removed.key(), cause);
         }

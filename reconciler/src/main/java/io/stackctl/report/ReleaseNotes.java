@@ -1,7 +1,9 @@
 package io.stackctl.report;
 
+import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.RollbackMessage;
+import io.stackctl.release.rollback.SecretChanges;
 import io.stackctl.rollout.SlotHealth;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +23,7 @@ final class ReleaseNotes {
                     .map(TaskDescriptions::oneLine)
                     .ifPresent(notes::add);
         }
+        restoredSecrets(facts, cause).ifPresent(notes::add);
         Optional<Task> inBrokenSlot = cause.task().filter(task -> SlotHealth.inheritsFailures(task.attempts()));
         for (ServiceState service : status.services()) {
             if (inBrokenSlot
@@ -30,6 +33,21 @@ final class ReleaseNotes {
             }
         }
         return notes;
+    }
+
+    /** A service that rolls back on its own has no revision whose message could name them. */
+    private static Optional<String> restoredSecrets(ReleaseFacts facts, FailureCause cause) {
+        if (facts.status().rollbackReason().isPresent()) {
+            return Optional.empty();
+        }
+        return cause.task()
+                .flatMap(failed -> SecretChanges.restoredNote(facts.status().services().stream()
+                        .filter(service ->
+                                service.service().id().equals(failed.spec().service())
+                                        && service.service().progress() instanceof Progress.RolledBack)
+                        .flatMap(service -> facts.spec(failed.spec(), service).stream()
+                                .flatMap(undone -> SecretChanges.replaced(service.spec(), undone)))
+                        .toList()));
     }
 
     private static String keptTask(ServiceState service, ReleaseFacts.Scope scope) {

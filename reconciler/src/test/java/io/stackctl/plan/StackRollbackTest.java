@@ -33,10 +33,9 @@ class StackRollbackTest {
             deploys.settle();
         }
 
-        assertThat(((Planned.Accepted) rollback(Optional.empty())).plan().warnings())
-                .singleElement()
-                .asString()
-                .startsWith("secret demo_token returns to its value in the restored revision");
+        StackPlan plan = ((Planned.Accepted) rollback(Optional.empty())).plan();
+        assertThat(plan.warnings()).containsExactly("secret demo_token returns to its earlier value");
+        assertThat(plan.hazards()).extracting(Hazard::token).containsExactly("secret:demo_token");
     }
 
     @Test
@@ -96,7 +95,7 @@ class StackRollbackTest {
         deploys.deploy(detached);
         deploys.settle();
         var web = Owners.service(deploys.state(), "demo_web").orElseThrow();
-        assertThat(ServicePlans.rollback(deploys.state(), web, deploys.context()))
+        assertThat(ServicePlans.rollback(deploys.state(), web, false, deploys.context()))
                 .isInstanceOf(ServicePlans.Outcome.Accepted.class);
 
         var network = Owners.network(deploys.state(), "demo_default").orElseThrow();
@@ -104,7 +103,7 @@ class StackRollbackTest {
         deploys.deploy(detached);
         deploys.settle();
 
-        assertThat(ServicePlans.rollback(deploys.state(), web, deploys.context()))
+        assertThat(ServicePlans.rollback(deploys.state(), web, false, deploys.context()))
                 .isInstanceOfSatisfying(
                         ServicePlans.Outcome.Refused.class,
                         refused -> assertThat(refused.reasons().getFirst().message())

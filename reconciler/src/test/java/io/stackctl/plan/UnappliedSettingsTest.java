@@ -139,7 +139,8 @@ class UnappliedSettingsTest {
         replaceSharedStorageWithLocalData();
         deploys.settle();
         var live = Owners.service(deploys.state(), "demo_db").orElseThrow();
-        var requested = (ServicePlans.Outcome.Accepted) ServicePlans.rollback(deploys.state(), live, deploys.context());
+        var requested =
+                (ServicePlans.Outcome.Accepted) ServicePlans.rollback(deploys.state(), live, false, deploys.context());
         var automatic = ServicePlans.automaticRollback(
                 deploys.state(), live, requested.service().progress(), Deploys.NOW);
 

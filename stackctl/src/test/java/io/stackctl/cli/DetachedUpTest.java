@@ -174,13 +174,22 @@ class DetachedUpTest {
     }
 
     @Test
-    void aFailedReleaseWarnsAndExitsWithZero() {
+    void aFailedReleaseEndsAsAWaitingDeployDoes() {
         var rolledBack = service("web").progress(new Progress.RolledBack("1 of 2 tasks failed", START));
         cluster.states.add(status(105, StackPhase.ROLLED_BACK, rolledBack.build()));
+
         var run = run("up -d --project --quiet");
-        assertThat(run.err()).startsWith("WARNING: ").contains("failed and was rolled back", "stackctl status demo");
-        assertThat(run.code()).isZero();
-        assertThat(run("up -d --project --progress json").err().lines())
+
+        assertThat(run.err()).contains("failed and was rolled back").doesNotContain("stopped waiting");
+        assertThat(run.code()).isEqualTo(3);
+        assertThat(run.err()).isEqualTo(run("deploy --project --quiet").err());
+    }
+
+    @Test
+    void theWarningIsPartOfTheJsonProgress() {
+        shows(updating("web", old(1)));
+
+        assertThat(run("up -d --project --timeout 1s --progress json").err().lines())
                 .allMatch(line -> line.startsWith("{"))
                 .anyMatch(line -> line.contains("WARNING: "));
     }

@@ -218,6 +218,16 @@ class TranscriptsTest {
     }
 
     @Test
+    void aDetachedUpFailsWithItsMigration() throws IOException {
+        deploy(0, withMigration(1, "good"), "--project");
+        Path file = Files.writeString(directory.resolve("shop.yml"), withMigration(2, "broken"));
+
+        var run = run(4, List.of("up", "-d", "--project", "--resolve-image=never", "-c", file.toString(), "shop"));
+
+        assertThat(run).containsPattern("Cause: +migrate").doesNotContain("stopped waiting");
+    }
+
+    @Test
     void anUnchangedProjectRunsItsMigrationWithoutScaling() throws IOException {
         deploy(0, withMigration(1, "good"), "--project");
 

@@ -99,6 +99,16 @@ public final class Rollbacks {
                         .anyMatch(source -> source.number() < deploy.get().number());
     }
 
+    /** The number of the deploy that introduced what the revision runs, as far back as the history shows. */
+    public static long source(Stack stack, StackRevision revision) {
+        return revision.restores()
+                .filter(number -> number < revision.number())
+                .map(number -> revision(stack, number)
+                        .map(restored -> source(stack, restored))
+                        .orElse(number))
+                .orElse(revision.number());
+    }
+
     /** Follows rollbacks to the revision that introduced what they restore. */
     private static Optional<StackRevision> originalDeploy(Stack stack, StackRevision revision) {
         if (revision.restores().isEmpty()) {
@@ -188,6 +198,14 @@ public final class Rollbacks {
                 .filter(revision -> !neverSettled(revision))
                 .flatMap(revision -> Release.key(revision, service.id()).stream())
                 .flatMap(key -> state.specs().get(key).stream())
-                .anyMatch(spec::keepsTasksOf);
+                .anyMatch(converged -> spec.keepsTasksOf(converged)
+                        || (release.get().revision().restores().isPresent()
+                                && withSecretsOf(converged, spec).keepsTasksOf(converged)));
+    }
+
+    /** A rollback that keeps the current secrets still restores the converged version. */
+    private static ServiceSpec withSecretsOf(ServiceSpec converged, ServiceSpec spec) {
+        return spec.withContainer(spec.container()
+                .withFiles(converged.container().secrets(), spec.container().configs()));
     }
 }

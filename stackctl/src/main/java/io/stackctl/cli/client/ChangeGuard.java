@@ -33,6 +33,7 @@ final class ChangeGuard implements ClientInterceptor {
             "Export",
             "Probe",
             "Lock",
+            "NoteRefusedDeploy",
             "Backup",
             "TestWebhook");
 

@@ -3,6 +3,7 @@ package io.stackctl.cli.client;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
 import io.grpc.ManagedChannel;
+import io.grpc.StatusRuntimeException;
 import io.stackctl.cli.client.call.Calls;
 import io.stackctl.cli.client.call.ClusterTarget;
 import io.stackctl.cli.client.call.FailoverChannel;
@@ -22,6 +23,8 @@ import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.format.Feature;
+import io.stackctl.plan.Consent;
+import io.stackctl.plan.RollbackOptions;
 import io.stackctl.release.rollback.RollbackIntent;
 import io.stackctl.schedule.Capacity;
 import io.stackctl.wire.LockHolder;
@@ -40,6 +43,7 @@ import io.stackctl.wire.proto.ListStackLocksRequest;
 import io.stackctl.wire.proto.ListStacksRequest;
 import io.stackctl.wire.proto.ListTasksRequest;
 import io.stackctl.wire.proto.LockStacksRequest;
+import io.stackctl.wire.proto.NoteRefusedDeployRequest;
 import io.stackctl.wire.proto.RemoveContentsRequest;
 import io.stackctl.wire.proto.RemoveStacksReply;
 import io.stackctl.wire.proto.RemoveStacksRequest;
@@ -211,13 +215,27 @@ public final class ClusterClient implements AutoCloseable {
                 .findFirst();
     }
 
+    /** Tells the leader that a deploy has changed nothing. It is tried once, because the command is about to fail anyway. */
+    public void noteRefusedDeploy(String stack, Duration timeout) {
+        try {
+            control(timeout)
+                    .noteRefusedDeploy(NoteRefusedDeployRequest.newBuilder()
+                            .setStack(stack)
+                            .build());
+        } catch (StatusRuntimeException _) {
+            // The manager is older or unavailable, or the client may not deploy. The deploy's own error matters more.
+        }
+    }
+
     public Responses.RollbackResult rollback(
-            String stack, RollbackIntent intent, String author, String message, boolean allowPending, StackLock lock)
+            String stack, RollbackIntent intent, String author, String message, RollbackOptions options, StackLock lock)
             throws ClusterException, InterruptedException {
         var request = RollbackStackRequest.newBuilder()
                 .setRequestId(newRequestId())
                 .setName(stack)
-                .setAllowPending(allowPending)
+                .setAllowPending(options.allowPending())
+                .setKeepSecrets(options.keepSecrets())
+                .addAllAccept(options.accepted())
                 .setAuthor(author)
                 .setMessage(message);
         switch (intent) {
@@ -270,9 +288,12 @@ public final class ClusterClient implements AutoCloseable {
     }
 
     /** Rolls a service back to its previous spec. */
-    public Responses.ServiceChangeResult rollbackService(String nameOrId)
+    public Responses.ServiceChangeResult rollbackService(String nameOrId, boolean keepSecrets, Consent consent)
             throws ClusterException, InterruptedException {
         var request = RollbackServiceRequest.newBuilder()
+                .setKeepSecrets(keepSecrets)
+                .addAllAccept(consent.tokens())
+                .setAuthor(consent.author())
                 .setRequestId(newRequestId())
                 .setNameOrId(nameOrId)
                 .build();

@@ -62,6 +62,25 @@ public final class AcceptOption {
         }
     }
 
+    /** The failure of a request whose hazards offer a choice that a yes or no cannot make. Their remedies are the commands. */
+    public static CommandException refusal(CommandContext context, List<Hazard> hazards) throws CommandException {
+        boolean hasCommands =
+                hazards.stream().anyMatch(hazard -> !hazard.remedies().isEmpty());
+        String selection = context.globals().selectingOptions();
+        List<Hazard> complete = hazards.stream()
+                .map(hazard -> new Hazard(
+                        hazard.kind(),
+                        hazard.subject(),
+                        hazard.harm(),
+                        hazard.remedies().stream()
+                                .map(command -> command + selection)
+                                .toList()))
+                .toList();
+        List<String> lines = hasCommands ? HazardText.lines(complete) : HazardText.withOptions(complete);
+        return new CommandException(
+                "refused on " + context.describeCluster() + "; nothing was changed\n" + text(lines), hazards);
+    }
+
     /** The lines can hold paths and names from another user's deploy. */
     private static String text(List<String> lines) {
         return lines.stream().map(TerminalText::singleLine).collect(Collectors.joining("\n"));

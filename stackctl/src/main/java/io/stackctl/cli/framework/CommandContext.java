@@ -84,6 +84,12 @@ public record CommandContext(
         return open(Failover.IF_UNREACHABLE);
     }
 
+    /** Connects for a call that changes nothing, and of which the user need not hear. */
+    public ClusterClient connectSilently() throws CommandException, ClusterException, InterruptedException {
+        return connector.connectTo(new ClusterTarget(
+                hosts(), contextName().map(contexts()::managersFile), Failover.IF_NOT_READY, environment, _ -> {}));
+    }
+
     private ClusterClient open(Failover failover) throws CommandException, ClusterException, InterruptedException {
         var expiring = checkCertificate();
         var target = new ClusterTarget(

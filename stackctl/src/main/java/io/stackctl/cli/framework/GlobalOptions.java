@@ -1,6 +1,7 @@
 package io.stackctl.cli.framework;
 
 import io.stackctl.cli.client.connection.HostAddress;
+import io.stackctl.compose.ShellWords;
 import io.stackctl.wire.process.Program;
 import io.stackctl.wire.tls.PemText;
 import java.nio.file.Path;
@@ -84,6 +85,15 @@ public final class GlobalOptions {
     /** Returns true at most once, however many changes the command makes. */
     boolean shouldNameCluster() {
         return !quiet && !clusterNamed.getAndSet(true);
+    }
+
+    /** The options that selected the cluster, each after a space, so that a suggested command reaches the same one. */
+    String selectingOptions() {
+        return option("--host", host) + option("--context", context) + option("--certificate", certificate);
+    }
+
+    private static String option(String name, String value) {
+        return value.isEmpty() ? "" : " " + ShellWords.join(List.of(name, value));
     }
 
     /** Whether an option or a variable selects the cluster, rather than {@code context use} or the default. */

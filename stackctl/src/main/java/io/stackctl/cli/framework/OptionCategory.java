@@ -11,6 +11,7 @@ enum OptionCategory {
             "Release Options",
             "--accept",
             "--allow-pending",
+            "--keep-secrets",
             "--backup",
             "--canary",
             "--keep",

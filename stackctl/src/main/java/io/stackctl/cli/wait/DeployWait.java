@@ -101,6 +101,12 @@ public final class DeployWait {
         return this;
     }
 
+    /** Does not repeat the events up to the status, which another wait has printed. */
+    DeployWait continuing(Optional<StackStatus> printed) {
+        last = printed;
+        return this;
+    }
+
     /** Returns the command's exit code. For any outcome but success, the reason has already been printed. */
     public ExitCode run() throws ClusterException, InterruptedException {
         try (var _ = new Interruption(this::onInterrupt);

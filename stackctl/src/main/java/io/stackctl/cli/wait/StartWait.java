@@ -4,11 +4,13 @@ import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.StackFeed;
 import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.framework.CommandContext;
+import io.stackctl.cli.framework.ExitCode;
 import io.stackctl.cli.framework.Interruption;
 import io.stackctl.cli.output.Durations;
 import io.stackctl.cli.progress.ProgressPrinter;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.plan.PlanStep;
+import io.stackctl.release.Release;
 import io.stackctl.report.Expectation;
 import io.stackctl.report.PartialStatus;
 import io.stackctl.report.ServiceState;
@@ -21,8 +23,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The wait of {@code up -d --project}, which ends once the new containers have started. It never fails the command,
- * because the exit code of {@code --detach} says only whether the deploy was accepted.
+ * The wait of {@code up -d --project}, which ends once the new containers have started. If the release fails before
+ * then, the command ends as a waiting deploy does.
  */
 public final class StartWait {
     private static final Duration RECHECK_INTERVAL = Duration.ofSeconds(1);
@@ -36,6 +38,8 @@ public final class StartWait {
     private sealed interface Outcome {}
 
     private record Started() implements Outcome {}
+
+    private record Failed() implements Outcome {}
 
     private record GaveUp(String reason) implements Outcome {}
 
@@ -71,7 +75,7 @@ public final class StartWait {
         return this;
     }
 
-    public void run() throws InterruptedException {
+    public ExitCode run() throws ClusterException, InterruptedException {
         var sinceStart = Deadline.after(Optional.empty());
         Outcome outcome = await();
         switch (outcome) {
@@ -81,9 +85,16 @@ public final class StartWait {
                                 ? "containers started in " + Durations.brief(sinceStart.elapsed())
                                 : Expectation.unchangedMessage(expected.uncheckedServices()));
             case GaveUp(String reason) -> warn(reason);
+            case Failed _ -> {
+                return new DeployWait(context, client, awaited, expected, printer, options.rolloutTimeout())
+                        .ignoring(skippedServices)
+                        .continuing(last)
+                        .run();
+            }
         }
         printer.end();
         printer.onFinished(outcome instanceof GaveUp(String reason) ? Optional.of(reason) : Optional.empty());
+        return ExitCode.SUCCESS;
     }
 
     private Outcome await() throws InterruptedException {
@@ -134,14 +145,13 @@ public final class StartWait {
     private Optional<Outcome> conclude(StackStatus status) throws InterruptedException {
         var quarantine = ServiceState.quarantines(status.services()).stream().findFirst();
         if (quarantine.isPresent()) {
-            return giveUp(quarantine.get().explanation());
+            return Optional.of(new Failed());
         }
         return switch (Verdict.of(status, expected)) {
             case Verdict.InProgress _ -> concludeRollout(status);
             case Verdict.Converged _ -> Optional.of(new Started());
             case Verdict.Canary(var summary) -> giveUp("only the canary is updated until it is promoted: " + summary);
-            case Verdict.RolledBack _ -> giveUp("the deploy failed and was rolled back");
-            case Verdict.Failed _ -> giveUp("the deploy failed and was not rolled back");
+            case Verdict.RolledBack _, Verdict.Failed _ -> Optional.of(new Failed());
             case Verdict.Degraded(var broken) -> giveUp("service " + broken.shortName() + " is not up");
             case Verdict.Superseded(long newerRevision) -> giveUp(awaited.supersededMessage(newerRevision));
             case Verdict.Removed _ -> giveUp(awaited.removedMessage());
@@ -150,9 +160,9 @@ public final class StartWait {
 
     private Optional<Outcome> concludeRollout(StackStatus status) throws InterruptedException {
         if (status.stackRevision() > expected.stackRevision()) {
-            return giveUp(status.rollbackReason()
-                    .map(reason -> "the deploy is being rolled back: " + reason)
-                    .orElse(awaited.supersededMessage(status.stackRevision())));
+            return status.rollbackReason().isPresent()
+                    ? Optional.of(new Failed())
+                    : giveUp(awaited.supersededMessage(status.stackRevision()));
         }
         var progress = new StartProgress(status, expected, skippedServices);
         if (release().filter(progress::isComplete).isPresent()) {
@@ -160,7 +170,9 @@ public final class StartWait {
         }
         Optional<ServiceState> paused = progress.pausedService();
         if (paused.isPresent() && release().filter(progress::hasAppliedSpecs).isPresent()) {
-            return giveUp("the rollout of " + paused.get().shortName() + " is paused");
+            return Release.failure(paused.get().service()).isPresent()
+                    ? Optional.of(new Failed())
+                    : giveUp("the rollout of " + paused.get().shortName() + " is paused");
         }
         if (options.timeout != null) {
             return Optional.empty();

@@ -16,6 +16,7 @@ import io.stackctl.node.control.request.OperateServices;
 import io.stackctl.node.control.request.RebalanceServices;
 import io.stackctl.node.control.request.StackRequests;
 import io.stackctl.plan.ObjectKind;
+import io.stackctl.plan.RollbackOptions;
 import io.stackctl.plan.ServiceOperations;
 import io.stackctl.release.rollback.RollbackIntent;
 import io.stackctl.simulation.engine.Agent;
@@ -170,8 +171,8 @@ public final class EditScenario {
                     read(edited, () -> handlers.update(live, edited, false)).ifPresent(handlers::query);
                 });
             case ROLLBACK ->
-                handlers.query(
-                        new StackRequests.Rollback(handlers.id(), STACK, new RollbackIntent.Back(), "", "", false));
+                handlers.query(new StackRequests.Rollback(
+                        handlers.id(), STACK, new RollbackIntent.Back(), "", "", RollbackOptions.DEFAULT));
             case DRAIN -> updateNode(handlers, target, Optional.of(Node.Availability.DRAIN), Map.of());
             case ACTIVATE -> updateNode(handlers, target, Optional.of(Node.Availability.ACTIVE), Map.of());
             case LABEL -> updateNode(handlers, target, Optional.empty(), Map.of(SpecValues.ZONE, command.value()));

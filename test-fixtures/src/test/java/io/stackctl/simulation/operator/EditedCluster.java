@@ -11,6 +11,7 @@ import io.stackctl.fixtures.SpecBuilder;
 import io.stackctl.node.control.api.RequestReader;
 import io.stackctl.node.control.loop.Request;
 import io.stackctl.node.control.request.StackRequests;
+import io.stackctl.plan.RollbackOptions;
 import io.stackctl.release.rollback.RollbackIntent;
 import io.stackctl.simulation.engine.CachingClient;
 import io.stackctl.simulation.engine.Client;
@@ -96,8 +97,8 @@ final class EditedCluster {
 
     /** Empty if the rollback is refused. */
     Optional<ObservedRollout> rollBack(ServiceSpec from, ServiceSpec to) {
-        var request =
-                new StackRequests.Rollback(handlers.id(), EditScenario.STACK, new RollbackIntent.Back(), "", "", false);
+        var request = new StackRequests.Rollback(
+                handlers.id(), EditScenario.STACK, new RollbackIntent.Back(), "", "", RollbackOptions.DEFAULT);
         return observe(request, true, from, to);
     }
 

@@ -16,7 +16,9 @@ import io.stackctl.node.control.request.OperateServices;
 import io.stackctl.node.control.request.RebalanceServices;
 import io.stackctl.node.control.request.ServiceRequests;
 import io.stackctl.node.control.request.StackRequests;
+import io.stackctl.plan.Consent;
 import io.stackctl.plan.ObjectKind;
+import io.stackctl.plan.RollbackOptions;
 import io.stackctl.plan.ServiceOperations.Operation;
 import io.stackctl.release.rollback.RollbackIntent;
 import io.stackctl.report.Verdict;
@@ -229,9 +231,11 @@ public final class Operator {
         boolean aborts = !(intent instanceof RollbackIntent.ToRevision) && isOpen(stack);
         var before = world.leader.withPendingRequests();
         var begun = handlers.query(new StackRequests.Rollback(
-                handlers.id(), stack, intent, "", handlers.misleadingMessage(stack, true), false));
+                handlers.id(), stack, intent, "", handlers.misleadingMessage(stack, true), RollbackOptions.DEFAULT));
         begun.ifPresent(reply -> ledger.planned(reply.plan().orElseThrow()));
         if (intent instanceof RollbackIntent.Back) {
+            begun.ifPresent(
+                    reply -> model(stack).checkRepeat(before, reply.plan().orElseThrow()));
             begun.ifPresent(reply -> model(stack).overrideAnnounced(reply.plan().orElseThrow()));
         }
         begun.ifPresent(reply -> model(stack).rolledBack(reply.plan().orElseThrow(), aborts));
@@ -282,7 +286,7 @@ public final class Operator {
     }
 
     private boolean rollback(String stack, Service live) {
-        var done = handlers.query(new ServiceRequests.Rollback(handlers.id(), live.name()));
+        var done = handlers.query(new ServiceRequests.Rollback(handlers.id(), live.name(), false, Consent.NONE));
         done.ifPresent(reply -> {
             var state = world.leader.withPendingRequests();
             ledger.announced(RequestReader.warnings(reply));

@@ -123,6 +123,13 @@ public final class ReleaseSequence implements AutoCloseable {
         progress(output, "api").checkRollback(api(restored));
         checkNoFailure(output);
         checkHistory(0);
+
+        long revision = latestRevision();
+        Output repeated = shell.piped(List.of("rollback", STACK));
+        findings.unless(
+                repeated.code() == 0 && latestRevision() == revision,
+                "a repeated rollback changes the stack",
+                repeated.text());
     }
 
     private void checkProgress(PlantedRelease release, Output output) {

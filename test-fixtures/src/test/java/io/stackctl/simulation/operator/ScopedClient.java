@@ -15,6 +15,7 @@ import io.stackctl.node.control.request.ServiceRequests;
 import io.stackctl.node.control.request.StackRequests;
 import io.stackctl.node.trust.Principal;
 import io.stackctl.plan.ObjectKind;
+import io.stackctl.plan.RollbackOptions;
 import io.stackctl.policy.SpecPolicy;
 import io.stackctl.release.rollback.RollbackIntent;
 import io.stackctl.simulation.engine.World;
@@ -154,7 +155,7 @@ public final class ScopedClient {
             case REMOVE_NETWORK -> Optional.of(new NetworkRequests.Remove(handlers.id(), List.of(name)));
             case ROLL_BACK_STACK ->
                 Optional.of(new StackRequests.Rollback(
-                        handlers.id(), command.prefix(), new RollbackIntent.Back(), "", "", false));
+                        handlers.id(), command.prefix(), new RollbackIntent.Back(), "", "", RollbackOptions.DEFAULT));
             case REMOVE_STACK -> Optional.of(new StackRequests.Remove(handlers.id(), List.of(command.prefix())));
         };
     }

@@ -70,6 +70,7 @@ public final class StackModel implements Invariant {
     private Optional<OperatorCommand.Deploy> canary = Optional.empty();
     private Optional<StackId> deployedStack = Optional.empty();
     private long converged;
+    private long lastRollback;
     private Instant deployedAt = Instant.EPOCH;
     private ClusterState seen = ClusterState.EMPTY;
     private boolean nearEnd;
@@ -166,6 +167,18 @@ public final class StackModel implements Invariant {
                 Optional.empty());
     }
 
+    /** A plain rollback that follows a converged one changes nothing, unless a service was changed by hand in between. */
+    void checkRepeat(ClusterState before, StackPlan plan) {
+        boolean repeated = StackPhase.find(before, stack, false)
+                .flatMap(Stack::current)
+                .filter(current -> current.number() == lastRollback && current.result() == StackRevision.Result.SETTLED)
+                .filter(current ->
+                        before.services().values().noneMatch(service -> manual.everChanged.contains(service.name())))
+                .isPresent();
+        Violation.unless(!repeated || plan.isEmpty(), "a repeated rollback creates revision %s", plan.to());
+        lastRollback = plan.to();
+    }
+
     /** Unlike an abort, a rollback may undo manual changes, if it names them. */
     void overrideAnnounced(StackPlan plan) {
         for (PlanStep step : plan.steps()) {
@@ -254,6 +267,7 @@ public final class StackModel implements Invariant {
         manual.overrideAll();
         files.clear();
         converged = 0;
+        lastRollback = 0;
         interrupt();
     }
 

@@ -6,6 +6,7 @@ import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
 import io.stackctl.plan.PlanContext;
+import io.stackctl.plan.RollbackOptions;
 import io.stackctl.plan.ServiceOperations.Operation;
 import io.stackctl.plan.StackPlan;
 import io.stackctl.plan.StackRollback;
@@ -62,15 +63,17 @@ class IncidentTest {
     }
 
     @Test
-    void aRollbackThatWaitedForAnotherOneChangesNothingButALaterOneWarns() {
+    void aRollbackThatWaitedForAnotherOneChangesNothingAndNeitherDoesALaterOne() {
         steps.accepted(ROLLBACK);
         steps.outcome();
 
         assertThat(plan(new RollbackIntent.BackFrom(2, false)).changes()).isEmpty();
         assertThat(plan(new RollbackIntent.BackFrom(3, true)).changes()).isEmpty();
-        StackPlan again = plan(new RollbackIntent.BackFrom(3, false));
-        assertThat(restored(again)).contains(2L);
-        assertThat(again.warnings().getFirst()).startsWith("revision 2 was rolled back at ");
+        assertThat(plan(new RollbackIntent.BackFrom(3, false)).changes()).isEmpty();
+        assertThat(restored(plan(new RollbackIntent.ToRevision(2)))).contains(2L);
+
+        steps.begin("web good:3 replicas=3", "api good:1");
+        assertThat(plan(new RollbackIntent.BackFrom(3, false)).changes()).isEmpty();
     }
 
     @Test
@@ -141,7 +144,8 @@ class IncidentTest {
 
     private StackPlan plan(RollbackIntent intent) {
         var context = new PlanContext(steps.world.now, steps.world.leader::newId, "", "", Optional.empty());
-        return ComposeCluster.accepted(StackRollback.forIntent(steps.world.state, "a", intent, false, context));
+        return ComposeCluster.accepted(
+                StackRollback.forIntent(steps.world.state, "a", intent, RollbackOptions.DEFAULT, context));
     }
 
     private Optional<Long> restored(StackPlan plan) {

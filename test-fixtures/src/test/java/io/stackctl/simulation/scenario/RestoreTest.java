@@ -281,6 +281,20 @@ class RestoreTest {
     }
 
     @Test
+    void aCopyIsIncompleteIfAVolumeOfTheOriginalHasNoBackup() throws RestoreRefusal {
+        deployAndBackUp("db good:1 replicas=1 volume=data");
+        var options = new RestorePlanner.Options("a", Optional.of("copy"), Optional.empty(), false);
+        assertThat(RestorePlanner.plan(world.state, backups.snapshots, options).withoutBackup())
+                .isEmpty();
+        steps.deploy(DATABASE);
+
+        RestorePlanner.Plan plan = RestorePlanner.plan(world.state, backups.snapshots, options);
+
+        assertThat(plan.withoutBackup()).containsExactly("a_logs");
+        assertThat(plan.warnings()).contains("volume a_logs has no matching backup, so copy_logs is not restored");
+    }
+
+    @Test
     void aVolumeWithoutABackupMakesARestoreIncompleteUnlessOneBackupIsSelected() throws RestoreRefusal {
         deployAndBackUp("db good:1 replicas=1 volume=data");
         steps.deploy(DATABASE);

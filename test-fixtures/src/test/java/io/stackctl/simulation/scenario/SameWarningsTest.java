@@ -12,7 +12,9 @@ import io.stackctl.node.control.loop.Request;
 import io.stackctl.node.control.request.PartOfStack;
 import io.stackctl.node.control.request.ServiceRequests;
 import io.stackctl.node.control.request.StackRequests;
+import io.stackctl.plan.Consent;
 import io.stackctl.plan.Hazard;
+import io.stackctl.plan.RollbackOptions;
 import io.stackctl.plan.StackPlan;
 import io.stackctl.release.rollback.RollbackIntent;
 import io.stackctl.simulation.engine.Coverage;
@@ -101,7 +103,9 @@ class SameWarningsTest {
         paths.put("service update and scale", warnings(handlers.update(live(), wanted, false)));
         paths.put("docker service update", warnings(handlers.dockerUpdate(live(), wanted)));
         paths.put("docker stack deploy", warnings(dockerDeploy(wanted)));
-        paths.put("service rollback", warnings(new ServiceRequests.Rollback(handlers.id(), live().name())));
+        paths.put(
+                "service rollback",
+                warnings(new ServiceRequests.Rollback(handlers.id(), live().name(), false, Consent.NONE)));
 
         assertThat(diff.warnings())
                 .anyMatch(text -> text.contains(edit.warning()))
@@ -135,7 +139,7 @@ class SameWarningsTest {
             assertThat(handlers.refusal()).contains("nothing was changed").endsWith(token);
         }
         reply(rollback());
-        reply(new ServiceRequests.Rollback(handlers.id(), live().name()));
+        reply(new ServiceRequests.Rollback(handlers.id(), live().name(), false, Consent.NONE));
 
         apply(deploy);
         assertThat(handlers.queryOnce(deploy(Reading.STACKCTL, after + ", hostname: next")))
@@ -232,7 +236,8 @@ class SameWarningsTest {
     }
 
     private StackRequests.Rollback rollback() {
-        return new StackRequests.Rollback(handlers.id(), STACK, new RollbackIntent.ToRevision(1), "", "", false);
+        return new StackRequests.Rollback(
+                handlers.id(), STACK, new RollbackIntent.ToRevision(1), "", "", RollbackOptions.DEFAULT);
     }
 
     private Request<ServiceRequests.Result> dockerDeploy(ServiceSpec spec) {

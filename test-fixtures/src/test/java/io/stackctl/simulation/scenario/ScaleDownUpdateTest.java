@@ -98,7 +98,7 @@ class ScaleDownUpdateTest {
     void aRollbackToFewerReplicasStaysAvailable() {
         apply(web("good:1", 1, 1, OnFailure.PAUSE));
         apply(web("good:2", 3, 1, OnFailure.PAUSE));
-        var rollback = (ServicePlans.Outcome.Accepted) ServicePlans.rollback(world.state, service(), context());
+        var rollback = (ServicePlans.Outcome.Accepted) ServicePlans.rollback(world.state, service(), false, context());
         commit(rollback.changes());
 
         assertThat(fewestServing).isPositive();

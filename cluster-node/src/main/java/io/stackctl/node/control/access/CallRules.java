@@ -115,6 +115,7 @@ final class CallRules {
                         ControlGrpc.getDeployCanaryMethod(),
                         (request, _) -> Stream.of(request.getStack().getName())),
                 deploy(ControlGrpc.getRollbackStackMethod(), (request, _) -> Stream.of(request.getName())),
+                deploy(ControlGrpc.getNoteRefusedDeployMethod(), (request, _) -> Stream.of(request.getStack())),
                 deploy(ControlGrpc.getRemoveStacksMethod(), (request, _) -> request.getNamesList().stream()),
                 deploy(ControlGrpc.getLockStacksMethod(), (request, _) -> request.getStacksList().stream()),
                 deploy(

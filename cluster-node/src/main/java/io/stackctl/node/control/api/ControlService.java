@@ -22,7 +22,10 @@ import io.stackctl.node.control.rpc.Replies;
 import io.stackctl.node.limits.PollIntervals;
 import io.stackctl.node.trust.Principal;
 import io.stackctl.plan.ObjectKind;
+import io.stackctl.plan.Owners;
+import io.stackctl.plan.RollbackOptions;
 import io.stackctl.release.rollback.RollbackIntent;
+import io.stackctl.wire.DecodeException;
 import io.stackctl.wire.LockHolder;
 import io.stackctl.wire.proto.AwaitRevisionReply;
 import io.stackctl.wire.proto.AwaitRevisionRequest;
@@ -68,6 +71,8 @@ import io.stackctl.wire.proto.LockStacksReply;
 import io.stackctl.wire.proto.LockStacksRequest;
 import io.stackctl.wire.proto.LogLine;
 import io.stackctl.wire.proto.LogsRequest;
+import io.stackctl.wire.proto.NoteRefusedDeployReply;
+import io.stackctl.wire.proto.NoteRefusedDeployRequest;
 import io.stackctl.wire.proto.PlanMessage;
 import io.stackctl.wire.proto.RemoveContentsReply;
 import io.stackctl.wire.proto.RemoveContentsRequest;
@@ -109,6 +114,7 @@ public final class ControlService extends ControlGrpc.ControlImplBase {
     private final DeployCalls deploys;
     private final TaskLogs logs;
     private final StackLocks locks;
+    private final RefusedDeploys refusals = new RefusedDeploys(InstantSource.system());
     private final ClusterCalls cluster;
     private final ClientCertificateCalls clients;
     private final ServiceCalls services;
@@ -160,10 +166,33 @@ public final class ControlService extends ControlGrpc.ControlImplBase {
             try (var _ = lockForWrite(
                     message.getRequestId(), stacks, message.getLockToken(), message.getAuthor(), "deploy")) {
                 DeployReply reply = deploys.deploy(message);
+                refusals.forget(client(), message.getStack().getName());
                 locks.awaitsRollout(message.getLockToken());
                 return reply;
+            } catch (StatusException | DecodeException refused) {
+                // The CLI of 1.5.0 does not report its refusals.
+                rememberRefusal(message.getStack().getName());
+                throw refused;
             }
         });
+    }
+
+    @Override
+    public void noteRefusedDeploy(NoteRefusedDeployRequest message, StreamObserver<NoteRefusedDeployReply> observer) {
+        Replies.respond(observer, () -> {
+            rememberRefusal(message.getStack());
+            return NoteRefusedDeployReply.getDefaultInstance();
+        });
+    }
+
+    private void rememberRefusal(String stack) {
+        if (Owners.stack(publisher.state(), stack).isPresent()) {
+            refusals.remember(client(), stack);
+        }
+    }
+
+    private String client() {
+        return RefusedDeploys.client(Principal.current(), publisher.state());
     }
 
     @Override
@@ -185,7 +214,11 @@ public final class ControlService extends ControlGrpc.ControlImplBase {
                     intent(message),
                     message.getAuthor(),
                     message.getMessage(),
-                    message.getAllowPending());
+                    new RollbackOptions(
+                            message.getAllowPending(),
+                            message.getKeepSecrets(),
+                            message.getAcceptList(),
+                            refusals.isRecent(client(), message.getName())));
             var stacks = List.of(message.getName());
             StackRequests.Deployed begun;
             try (var _ = lockForWrite(

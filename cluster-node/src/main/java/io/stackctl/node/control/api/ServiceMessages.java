@@ -86,7 +86,11 @@ final class ServiceMessages {
     }
 
     static ServiceRequests.Rollback read(RollbackServiceRequest message) {
-        return new ServiceRequests.Rollback(new RequestId(message.getRequestId()), message.getNameOrId());
+        return new ServiceRequests.Rollback(
+                new RequestId(message.getRequestId()),
+                message.getNameOrId(),
+                message.getKeepSecrets(),
+                new Consent(message.getAcceptList(), message.getAuthor()));
     }
 
     private static ServiceSpec decode(ServiceSpecMessage message, ClusterState state) throws DecodeException {

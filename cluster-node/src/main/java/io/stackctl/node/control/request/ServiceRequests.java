@@ -146,7 +146,8 @@ public final class ServiceRequests {
         }
     }
 
-    public record Rollback(RequestId id, String nameOrId) implements Request<Result> {
+    public record Rollback(RequestId id, String nameOrId, boolean keepSecrets, Consent consent)
+            implements Request<Result> {
         @Override
         public String reason() {
             return "roll back service " + nameOrId;
@@ -155,13 +156,24 @@ public final class ServiceRequests {
         @Override
         public Planned<Result> plan(ClusterState state, Context context) {
             return Lookup.service(state, nameOrId)
-                    .map(live -> planned(
-                            ServicePlans.rollback(state, live, planContext(context)),
-                            state,
-                            live.previous().flatMap(version -> state.specs().get(new SpecKey(live.id(), version))),
-                            false,
-                            Immutable.emptyMap()))
+                    .map(live -> plan(state, live, context))
                     .orElseGet(() -> unknownServiceRefusal(state, nameOrId));
+        }
+
+        private Planned<Result> plan(ClusterState state, Service live, Context context) {
+            var outcome = ServicePlans.rollback(state, live, keepSecrets, planContext(context));
+            Optional<ServiceSpec> previous =
+                    live.previous().flatMap(version -> state.specs().get(new SpecKey(live.id(), version)));
+            Planned<Result> planned = planned(outcome, state, previous, false, Immutable.emptyMap());
+            if (planned instanceof Planned.Accepted<Result> accepted
+                    && outcome instanceof ServicePlans.Outcome.Accepted change) {
+                return new HazardGate(state, context, consent)
+                        .pass(
+                                accepted,
+                                ServicePlans.rollbackHazards(state, live, change),
+                                Owners.name(state, live.stack()).orElse(""));
+            }
+            return planned;
         }
 
         @Override

@@ -19,6 +19,7 @@ import io.stackctl.plan.Hazard;
 import io.stackctl.plan.PlanContext;
 import io.stackctl.plan.PlanStep;
 import io.stackctl.plan.ReportedInputs;
+import io.stackctl.plan.RollbackOptions;
 import io.stackctl.plan.StackPlan;
 import io.stackctl.plan.StackPlanner;
 import io.stackctl.plan.StackRemoval;
@@ -177,7 +178,7 @@ public final class StackRequests {
 
     /** Rolls back a whole stack. */
     public record Rollback(
-            RequestId id, String stack, RollbackIntent intent, String author, String message, boolean allowPending)
+            RequestId id, String stack, RollbackIntent intent, String author, String message, RollbackOptions options)
             implements Request<Deployed> {
 
         @Override
@@ -189,8 +190,8 @@ public final class StackRequests {
         public Planned<Deployed> plan(ClusterState state, Context context) {
             var planContext = new PlanContext(context.now(), context.ids(), author, message, Optional.empty());
             return planned(
-                    StackRollback.forIntent(state, stack, intent, allowPending, planContext),
-                    new HazardGate(state, context, Consent.NONE),
+                    StackRollback.forIntent(state, stack, intent, options, planContext),
+                    new HazardGate(state, context, new Consent(options.accepted(), author)),
                     Immutable.emptyMap());
         }
 

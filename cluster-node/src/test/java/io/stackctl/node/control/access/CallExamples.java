@@ -27,6 +27,7 @@ import io.stackctl.wire.proto.ListTasksRequest;
 import io.stackctl.wire.proto.LockStacksRequest;
 import io.stackctl.wire.proto.LogsRequest;
 import io.stackctl.wire.proto.NodeProbesGrpc;
+import io.stackctl.wire.proto.NoteRefusedDeployRequest;
 import io.stackctl.wire.proto.OperateRequest;
 import io.stackctl.wire.proto.OperationsGrpc;
 import io.stackctl.wire.proto.RebalanceRequest;
@@ -272,6 +273,10 @@ final class CallExamples {
                                 .addNames("shop")
                                 .addNames(stack)
                                 .build()),
+                named(
+                        ControlGrpc.getNoteRefusedDeployMethod(),
+                        DEPLOY,
+                        NoteRefusedDeployRequest.newBuilder().setStack(stack).build()),
                 named(
                         ControlGrpc.getLockStacksMethod(),
                         DEPLOY,

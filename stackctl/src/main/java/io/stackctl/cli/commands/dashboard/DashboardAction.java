@@ -29,16 +29,23 @@ final class DashboardAction {
                         ? Optional.of(accepting(parameters, "service", "scale", "--detach", name + "=" + number))
                         : Optional.empty();
             case "restart" -> Optional.of(accepting(parameters, "service", "update", "--detach", "--force", name));
-            case "rollback" -> Optional.of(List.of("service", "rollback", "--detach", name));
+            case "rollback" -> Optional.of(rollback(parameters, "service", "rollback", "--detach", name));
             case "promote" -> Optional.of(List.of("promote", "--detach", name));
             case "abort" -> Optional.of(List.of("abort", "--detach", "--lock-wait", "0", name));
             case "resume" -> Optional.of(List.of("service", "resume", "--detach", name));
             case "restore" ->
                 NUMBER.test(number)
-                        ? Optional.of(List.of("rollback", "--detach", "--lock-wait", "0", "--to", number, name))
+                        ? Optional.of(
+                                rollback(parameters, "rollback", "--detach", "--lock-wait", "0", "--to", number, name))
                         : Optional.empty();
             default -> Optional.empty();
         };
+    }
+
+    private static List<String> rollback(Map<String, String> parameters, String... command) {
+        return parameters.getOrDefault("secrets", "").equals("keep")
+                ? Stream.concat(Stream.of(command), Stream.of("--keep-secrets")).toList()
+                : accepting(parameters, command);
     }
 
     /** Appends the tokens of the hazards that the person has accepted, which are separated by commas. */

@@ -1,12 +1,18 @@
 package io.stackctl.cli.commands.service;
 
 import io.stackctl.cli.client.ClusterClient;
+import io.stackctl.cli.client.Responses;
+import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.cli.compose.StackInput;
+import io.stackctl.cli.framework.AcceptOption;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.ExitCode;
 import io.stackctl.cli.wait.WaitOptions;
+import io.stackctl.plan.Consent;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code stackctl service rollback}. */
@@ -20,6 +26,14 @@ public final class RollbackServiceCommand implements Callable<Integer> {
     @Parameters(paramLabel = "SERVICE", description = "Name or ID of the service")
     private String service = "";
 
+    @Option(
+            names = "--keep-secrets",
+            description = "Keep the current values of secrets, instead of restoring the earlier ones")
+    private boolean keepSecrets;
+
+    @Mixin
+    private final AcceptOption accept = new AcceptOption();
+
     @Mixin
     private final WaitOptions wait = new WaitOptions();
 
@@ -30,13 +44,25 @@ public final class RollbackServiceCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         try (var client = context.connect()) {
-            return rollBack(context, client, wait, service).number();
+            return rollBack(context, client, wait, service, keepSecrets, accept).number();
         }
     }
 
-    static ExitCode rollBack(CommandContext context, ClusterClient client, WaitOptions wait, String service)
+    static ExitCode rollBack(
+            CommandContext context,
+            ClusterClient client,
+            WaitOptions wait,
+            String service,
+            boolean keepSecrets,
+            AcceptOption accept)
             throws Exception {
-        var started = client.rollbackService(service);
+        Responses.ServiceChangeResult started;
+        try {
+            started = client.rollbackService(
+                    service, keepSecrets, new Consent(accept.given(), StackInput.author(context)));
+        } catch (ClusterException failure) {
+            throw failure.hazards().isEmpty() ? failure : AcceptOption.refusal(context, failure.hazards());
+        }
         context.printLine(service);
         return new ServiceWait(context, client, wait)
                 .run("rollback", started, started.expectation().forRollback());

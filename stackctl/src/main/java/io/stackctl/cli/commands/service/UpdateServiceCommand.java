@@ -55,7 +55,8 @@ public final class UpdateServiceCommand implements Callable<Integer>, SpecCustom
         }
         try (var client = context.connect()) {
             if (rollback) {
-                return RollbackServiceCommand.rollBack(context, client, options.wait, service)
+                return RollbackServiceCommand.rollBack(
+                                context, client, options.wait, service, /* keepSecrets= */ false, options.accept)
                         .number();
             }
             ServiceState live = ServiceNames.find(client, service);

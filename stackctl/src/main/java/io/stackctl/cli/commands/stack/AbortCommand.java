@@ -11,8 +11,10 @@ import io.stackctl.cli.framework.StackNames;
 import io.stackctl.cli.wait.WaitOptions;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
+import io.stackctl.plan.RollbackOptions;
 import io.stackctl.release.rollback.RollbackIntent;
 import io.stackctl.wire.LockHolder;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -68,7 +70,12 @@ public final class AbortCommand implements Callable<Integer> {
         Stack found = client.stack(stack).orElseThrow(() -> CommandException.error("nothing found in stack: " + stack));
         String message = "aborted revision " + unfinishedRevision(found).number();
         return client.rollback(
-                stack, new RollbackIntent.Abort(), StackInput.author(context), message, allowPending, lock);
+                stack,
+                new RollbackIntent.Abort(),
+                StackInput.author(context),
+                message,
+                new RollbackOptions(allowPending, false, List.of(), false),
+                lock);
     }
 
     private static StackRevision unfinishedRevision(Stack stack) throws CommandException {

@@ -65,7 +65,7 @@ import picocli.CommandLine.Parameters;
             "A deploy that would do harm, such as detaching a volume, is refused until you accept it: at the prompt, "
                     + "with --accept, or with x-accept in the file.",
             "Unlike deploy --detach, 'up -d --project' waits until the new containers have started, as Compose does. "
-                    + "If they do not start, it warns and exits with code 0.",
+                    + "It fails if the release fails before then, for example in a migration.",
             "--lock-wait also limits the wait for the pre-deploy commands of an earlier deploy.",
             "Exit codes: 0 converged, or the canary is serving; 3 rolled back; 4 failed and not rolled "
                     + "back; 5 timed out; 6 tasks cannot be placed; 7 stack locked, plan stale or deploy "
@@ -147,6 +147,9 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand, G
 
     private boolean invokedAsUp;
 
+    /** Whether the manager has accepted the deploy, or may have. */
+    private boolean submitted;
+
     public DeployCommand(CommandContext context) {
         this.context = context;
     }
@@ -206,6 +209,23 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand, G
     @Override
     public Integer call() throws Exception {
         StackNames.check(stack);
+        try {
+            return deploy();
+        } catch (CommandException | ClusterException failure) {
+            if (!submitted && !isUnreachable(failure)) {
+                RefusalNote.send(context, stack);
+            }
+            throw failure;
+        }
+    }
+
+    private static boolean isUnreachable(Exception failure) {
+        return failure instanceof ClusterException cluster
+                && (cluster.reason() == ClusterException.Reason.NO_DAEMON
+                        || cluster.reason() == ClusterException.Reason.UNREACHABLE);
+    }
+
+    private int deploy() throws Exception {
         report.check();
         if (push) {
             input.enableBuilds();
@@ -282,10 +302,11 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand, G
         }
         // A detached deploy waits without the lock, so that it never makes the next one fail.
         if (invokedAsUp && input.isProject()) {
-            new StartWait(context, client, awaited, deployed.expectation(), printer, wait)
+            return new StartWait(context, client, awaited, deployed.expectation(), printer, wait)
                     .ignoring(skipped)
                     .run();
-        } else if (deployed.changed() && context.terminal().errIsTerminal() && !wait.suppressesTextProgress()) {
+        }
+        if (deployed.changed() && context.terminal().errIsTerminal() && !wait.suppressesTextProgress()) {
             context.printNotice("Follow the rollout with: " + awaited.followCommand());
         }
         return ExitCode.SUCCESS;
@@ -360,7 +381,12 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand, G
         var notice = "interrupted: the manager may or may not have accepted the deploy; check with 'stackctl history "
                 + stack + "'";
         try (var _ = onInterrupt(printer, notice)) {
+            submitted = true;
             return client.deploy(request, lock);
+        } catch (ClusterException failure) {
+            submitted = failure.reason() == ClusterException.Reason.TRY_AGAIN
+                    || failure.reason() == ClusterException.Reason.TIMEOUT;
+            throw failure;
         }
     }
 

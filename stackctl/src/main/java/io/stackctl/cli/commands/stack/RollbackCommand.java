@@ -4,6 +4,7 @@ import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.compose.LocalProject;
 import io.stackctl.cli.compose.StackInput;
+import io.stackctl.cli.framework.AcceptOption;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.framework.GroupedOptions;
@@ -11,6 +12,7 @@ import io.stackctl.cli.framework.ProjectCommand;
 import io.stackctl.cli.framework.StackNames;
 import io.stackctl.cli.wait.WaitOptions;
 import io.stackctl.cluster.Stack;
+import io.stackctl.plan.RollbackOptions;
 import io.stackctl.release.rollback.RollbackIntent;
 import io.stackctl.release.rollback.Rollbacks;
 import io.stackctl.wire.LockHolder;
@@ -30,10 +32,12 @@ import picocli.CommandLine.Parameters;
             "",
             "Services, their images, and their secrets and configs are rolled back together, as a new revision.",
             "Data in volumes stays as it is, so a database migration is not undone.",
-            "The history keeps the release that was rolled back, and repeating a completed rollback restores that "
-                    + "release; to go further back, use --to.",
+            "Repeating a rollback changes nothing, and neither does a rollback shortly after your deploy was refused. "
+                    + "To go further back, or to return to a release that was rolled back, use --to.",
+            "A rollback that would bring back a secret that a converged release replaced is refused until you "
+                    + "pass --keep-secrets or --accept.",
             "Exit codes: 0 converged; 4 failed; 5 timed out; 6 tasks cannot be placed; 7 stack locked or "
-                    + "rollback superseded; 130 interrupted."
+                    + "rollback superseded; 8 a hazard was not accepted; 130 interrupted."
         })
 public final class RollbackCommand implements Callable<Integer>, ProjectCommand, GroupedOptions {
     private final CommandContext context;
@@ -55,6 +59,14 @@ public final class RollbackCommand implements Callable<Integer>, ProjectCommand,
 
     @Option(names = "--allow-pending", description = "Roll back even if no known node can run some tasks")
     private boolean allowPending;
+
+    @Option(
+            names = "--keep-secrets",
+            description = "Keep the current values of secrets, instead of restoring the earlier ones")
+    private boolean keepSecrets;
+
+    @Mixin
+    private final AcceptOption accept = new AcceptOption();
 
     @Mixin
     private final WaitOptions wait = new WaitOptions();
@@ -81,12 +93,14 @@ public final class RollbackCommand implements Callable<Integer>, ProjectCommand,
         }
         try (var client = context.connect()) {
             RollbackIntent intent = intent(client);
+            var options = new RollbackOptions(allowPending, keepSecrets, accept.given(), /* followsRefusal= */ false);
             return new RollbackRun(context, wait, lockOption, stack, LockHolder.ROLLBACK)
                     .run(
                             client,
-                            lock -> client.rollback(
-                                    stack, intent, StackInput.author(context), message, allowPending, lock))
+                            lock -> client.rollback(stack, intent, StackInput.author(context), message, options, lock))
                     .number();
+        } catch (ClusterException failure) {
+            throw failure.hazards().isEmpty() ? failure : AcceptOption.refusal(context, failure.hazards());
         }
     }
 

@@ -118,6 +118,9 @@ function Confirmation({ action, onDone, onClose }) {
   // The tokens of the hazards that the dialog has shown. Only the checkbox accepts them, so that a repeated Enter does not.
   const [tokens, setTokens] = useState('');
   const [accepted, setAccepted] = useState(false);
+  // A rollback that would bring back a replaced secret can keep the current one instead.
+  const [keepsSecrets, setKeepsSecrets] = useState(false);
+  const offersKeeping = tokens.startsWith('secret:');
   const invalid = scales ? replicasError(replicas.trim()) : '';
   useLayoutEffect(() => {
     dialog.current.showModal();
@@ -130,7 +133,8 @@ function Confirmation({ action, onDone, onClose }) {
     const request = scales ? { ...action.request, number: Number(replicas) } : action.request;
     setRunning(true);
     setError('');
-    const { failure, notices, accept = '' } = await post(accepted ? { ...request, accept: tokens } : request);
+    const { failure, notices, accept = '' } = await post({ ...request, ...(accepted && { accept: tokens }), ...(keepsSecrets && { secrets: 'keep' }) });
+    setKeepsSecrets(false);
     setTokens(accept && accepted ? `${tokens},${accept}` : accept);
     setAccepted(false);
     setRunning(false);
@@ -159,7 +163,13 @@ function Confirmation({ action, onDone, onClose }) {
         h('p.invalid', { id: 'replicas-error', 'aria-live': 'polite' }, invalid)),
       !connected && h('p.invalid', 'Wait until the dashboard is connected again.'),
       error && h('pre.error', { role: 'alert' }, error),
-      tokens && h('label.consent',
+      offersKeeping && h('label.consent',
+        h('input', { type: 'radio', name: 'secrets', checked: keepsSecrets, onChange: () => { setKeepsSecrets(true); setAccepted(false); } }),
+        'Keep the current secrets'),
+      offersKeeping && h('label.consent',
+        h('input', { type: 'radio', name: 'secrets', checked: accepted, onChange: () => { setKeepsSecrets(false); setAccepted(true); } }),
+        'Restore the earlier secrets'),
+      tokens && !offersKeeping && h('label.consent',
         h('input', { type: 'checkbox', checked: accepted, onChange: event => setAccepted(event.target.checked) }),
         'This is intended'),
       h('div.buttons',

@@ -15,6 +15,7 @@ import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.TaskError;
 import io.stackctl.node.control.request.StackRequests;
 import io.stackctl.node.control.rpc.Replies;
+import io.stackctl.plan.RollbackOptions;
 import io.stackctl.release.rollback.RollbackIntent;
 import io.stackctl.simulation.engine.Images;
 import io.stackctl.simulation.engine.World;
@@ -101,10 +102,18 @@ public final class SimulatedManager extends ControlGrpc.ControlImplBase implemen
         var deployed = handlers.queryOnce(RequestReader.read(request, world.state))
                 .orElseThrow(() -> new AssertionError(handlers.refusal()));
         world.settle(STEP);
-        DeployReply reply = DeployReplies.reply(deployed, request.getStack().getName(), world.state);
-        // Unlike a manager, the simulation makes no transaction for a request that changes nothing.
-        long revision = Math.min(reply.getRevision(), world.state.revision().value());
-        respond(observer, reply.toBuilder().setRevision(revision).build());
+        respond(
+                observer,
+                atCurrentRevision(
+                        DeployReplies.reply(deployed, request.getStack().getName(), world.state)));
+    }
+
+    /** Unlike a manager, the simulation makes no transaction for a request that changes nothing. */
+    private DeployReply atCurrentRevision(DeployReply reply) {
+        return reply.toBuilder()
+                .setRevision(
+                        Math.min(reply.getRevision(), world.state.revision().value()))
+                .build();
     }
 
     @Override
@@ -120,11 +129,14 @@ public final class SimulatedManager extends ControlGrpc.ControlImplBase implemen
                 new RollbackIntent.BackFrom(message.getSeenRevision(), message.getSeenUnfinished()),
                 message.getAuthor(),
                 message.getMessage(),
-                message.getAllowPending());
+                new RollbackOptions(
+                        message.getAllowPending(), message.getKeepSecrets(), message.getAcceptList(), false));
         var begun = handlers.query(request).orElseThrow(() -> new AssertionError(handlers.refusal()));
         world.settle(STEP);
         Replies.respond(
-                observer, () -> DeployReplies.ofRollback(begun, message.getName(), world.state, new PlanRehearsals()));
+                observer,
+                () -> atCurrentRevision(
+                        DeployReplies.ofRollback(begun, message.getName(), world.state, new PlanRehearsals())));
     }
 
     @Override

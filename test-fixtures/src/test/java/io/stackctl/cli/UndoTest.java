@@ -1,0 +1,273 @@
+package io.stackctl.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stackctl.cluster.Grant;
+import io.stackctl.cluster.Stack;
+import io.stackctl.cluster.StackRevision;
+import io.stackctl.cluster.StoredSecret;
+import io.stackctl.fixtures.Await;
+import io.stackctl.node.agent.ProcessCluster;
+import io.stackctl.node.store.LogFormat;
+import io.stackctl.spec.ContainerSpec;
+import io.stackctl.spec.FileReference;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Repeated rollbacks, rollbacks after a refused deploy, and rollbacks across a secret's change, against a real manager. */
+class UndoTest {
+    private static final String FILE = """
+            services:
+              web:
+                image: IMAGE
+                secrets: [key]
+                deploy: {update_config: {monitor: 1ms}, rollback_config: {monitor: 1ms}}
+                SETTING
+            secrets: {key: {file: key}}
+            """;
+
+    @TempDir
+    private Path directory = Path.of("");
+
+    private ProcessCluster cluster;
+    private List<FileReference> firstSecrets = List.of();
+
+    @BeforeEach
+    void deployFirstRevision() throws Exception {
+        cluster = new ProcessCluster(directory);
+        cluster.upgradeAgent();
+        List.of("app:1", "app:2", "app:3").forEach(cluster.engine()::addImage);
+        Await.until(
+                "the format is raised",
+                Duration.ofMinutes(1),
+                () -> cluster.state().settings().format() == LogFormat.HIGHEST);
+        run(0, deploy("app:1", "first"));
+        firstSecrets = web().secrets();
+    }
+
+    @AfterEach
+    void stop() {
+        cluster.close();
+    }
+
+    @Test
+    void aRepeatedRollbackChangesNothingAndToGoesAnywhere() throws IOException {
+        run(0, deploy("app:2", "first"));
+        run(0, deploy("app:3", "first"));
+        run(0, "rollback shop");
+        run(0, "scale shop_web=2");
+
+        assertThat(run(0, "rollback shop")).contains("already matches revision 2", "stackctl rollback --to 1 shop");
+        assertThat(current().number()).isEqualTo(4);
+
+        run(0, "rollback --to 3 shop");
+        assertThat(web().image()).isEqualTo("app:3");
+        run(0, "rollback shop");
+        run(0, "rollback shop");
+        assertThat(web().image()).isEqualTo("app:2");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            1 | imagee: typo                |
+            1 | env_file: absent.env        |
+            1 |                             | --keep=-1
+            7 |                             | --plan 0123456789abcdef
+            """)
+    void aRollbackAfterARefusedDeployChangesNothing(int code, @Nullable String setting, @Nullable String option)
+            throws IOException {
+        run(0, deploy("app:2", "first"));
+        String refused = deploy("app:3", "first", setting == null ? "" : setting);
+        run(code, option == null ? refused : refused + " " + option);
+
+        for (int attempt = 0; attempt < 2; attempt++) {
+            assertThat(run(0, "rollback shop")).contains("was refused", "stackctl rollback --to 1 shop");
+        }
+        assertThat(current().number()).isEqualTo(2);
+
+        run(0, "rollback --to 1 shop");
+        assertThat(web().image()).isEqualTo("app:1");
+    }
+
+    @Test
+    void aRefusalHoldsOnlyItsOwnClient() throws IOException {
+        var pipeline = new Grant(Grant.Role.DEPLOY, List.of("shop"), List.of());
+        run(0, deploy("app:2", "first"));
+        String[] refused = deploy("app:3", "first", "imagee: typo").split(" ", -1);
+        assertThat(ProcessRun.as(pipeline, cluster, Map.of(), refused).code()).isEqualTo(1);
+
+        assertThat(ProcessRun.as(pipeline, cluster, Map.of(), "rollback", "shop")
+                        .err())
+                .contains("was refused");
+        run(0, "rollback shop");
+        assertThat(web().image()).isEqualTo("app:1");
+    }
+
+    @Test
+    void aSuccessfulDeployClearsTheRefusal() throws IOException {
+        run(1, deploy("app:2", "first", "imagee: typo"));
+        run(0, deploy("app:2", "first"));
+        run(0, "rollback shop");
+        assertThat(web().image()).isEqualTo("app:1");
+    }
+
+    @Test
+    void aFailedReleaseIsUndoneDespiteARefusalAndTheSecretIsNamed() throws IOException {
+        run(4, deploy("missing:1", "second") + " --on-failure pause");
+        run(1, deploy("app:2", "second", "imagee: typo"));
+
+        assertThat(run(0, "rollback shop")).contains("secret shop_key returns to its earlier value");
+        assertThat(web().secrets()).isEqualTo(firstSecrets);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "rollback shop, app:2, true",
+        "rollback shop, app:2, false",
+        "rollback shop, app:1, true",
+        "service rollback shop_web, app:2, true",
+        "service rollback shop_web, app:2, false",
+        "service update --rollback shop_web, app:1, true"
+    })
+    void aReplacedSecretIsKeptOrRestoredByThePrintedCommand(String command, String image, boolean keep)
+            throws IOException {
+        run(0, deploy(image, "second"));
+        ContainerSpec released = web();
+
+        String refusal = run(8, command);
+        assertThat(web()).isEqualTo(released);
+        run(0, printedCommand(refusal, keep ? "To keep" : "To restore"));
+
+        assertThat(web().image()).isEqualTo("app:1");
+        assertThat(web().secrets()).isEqualTo(keep ? released.secrets() : firstSecrets);
+    }
+
+    @Test
+    void aKeptSecretSurvivesRepeatsAndLaterAutomaticRollbacks() throws IOException {
+        run(0, deploy("app:2", "second"));
+        List<FileReference> second = web().secrets();
+
+        for (String repeat : List.of("--keep-secrets", "--keep-secrets", "--keep-secrets --to 1", "--quiet")) {
+            run(0, "rollback " + repeat + " shop");
+            assertThat(current().number()).isEqualTo(3);
+        }
+        assertThat(current().secrets().stream()
+                        .flatMap(id -> cluster.state().secrets().get(id).stream())
+                        .map(StoredSecret::version))
+                .containsExactly(second.getFirst().version().orElseThrow());
+        run(0, deploy("app:1", "second"));
+        assertThat(current().number()).isEqualTo(3);
+
+        run(3, deploy("missing:1", "second") + " --on-failure rollback");
+        assertThat(web().secrets()).isEqualTo(second);
+        run(8, "rollback --to 1 shop");
+    }
+
+    @Test
+    void thePrintedCommandsSelectTheSameCluster() throws IOException {
+        run(0, deploy("app:2", "second"));
+
+        assertThat(printedCommand(run(8, "--context default rollback shop"), "To keep"))
+                .isEqualTo("rollback --to 1 --keep-secrets shop --context default");
+    }
+
+    @Test
+    void returningToTheNewerSecretIsNoHazard() throws IOException {
+        run(0, deploy("app:2", "second"));
+        run(0, "rollback --accept secret:shop_key shop");
+        run(0, "rollback --to 2 shop");
+        run(8, "rollback shop");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"abort shop", "rollback --to 1 shop", "service rollback shop_web"})
+    void undoingAFailedReleaseIsNotRefused(String command) throws IOException {
+        run(4, deploy("missing:1", "second") + " --on-failure pause");
+
+        assertThat(run(0, command)).contains("secret shop_key returns to its earlier value");
+        assertThat(web().secrets()).isEqualTo(firstSecrets);
+    }
+
+    @Test
+    void aFailedReleaseCanKeepItsSecret() throws IOException {
+        run(4, deploy("missing:1", "second") + " --on-failure pause");
+        List<FileReference> second = web().secrets();
+
+        run(0, "rollback --keep-secrets shop");
+        assertThat(web().image()).isEqualTo("app:1");
+        assertThat(web().secrets()).isEqualTo(second);
+    }
+
+    @Test
+    void theReportOfAnAutomaticRollbackNamesTheSecret() throws IOException {
+        assertThat(run(3, deploy("missing:1", "second") + " --on-failure rollback"))
+                .containsPattern("Note: +secret shop_key returns to its earlier value");
+    }
+
+    @Test
+    void aSecretThatAServiceUpdateReplacedCountsToo() throws IOException {
+        run(0, deploy("app:2", "first"));
+        run(0, "secret create key-2 " + Files.writeString(directory.resolve("key-2"), "second"));
+        String rotate =
+                "service update --timeout 1m --no-resolve-image --secret-rm shop_key --secret-add source=key-2,target=key";
+
+        assertThat(run(3, rotate + " --image missing:1 --update-failure-action rollback shop_web"))
+                .containsPattern("Note: +secret shop_key returns to its earlier value");
+        run(0, rotate + " shop_web");
+        run(0, printedCommand(run(8, "rollback shop"), "To keep"));
+
+        assertThat(web().image()).isEqualTo("app:1");
+        assertThat(web().secrets()).extracting(FileReference::name).containsExactly("key-2");
+    }
+
+    private static String printedCommand(String output, String start) {
+        String line = output.lines()
+                .filter(text -> text.strip().startsWith(start))
+                .findFirst()
+                .orElseThrow();
+        return line.substring(line.indexOf("stackctl ") + "stackctl ".length());
+    }
+
+    private StackRevision current() {
+        return cluster.state()
+                .stacks()
+                .values()
+                .findFirst()
+                .flatMap(Stack::current)
+                .orElseThrow();
+    }
+
+    private ContainerSpec web() {
+        var state = cluster.state();
+        return state.spec(state.services().values().findFirst().orElseThrow()).container();
+    }
+
+    private String deploy(String image, String secret) throws IOException {
+        return deploy(image, secret, "");
+    }
+
+    private String deploy(String image, String secret, String setting) throws IOException {
+        Files.writeString(directory.resolve("key"), secret);
+        Path file = Files.writeString(
+                directory.resolve("shop.yml"), FILE.replace("IMAGE", image).replace("SETTING", setting));
+        return "deploy --timeout 1m --resolve-image never -c " + file + " shop";
+    }
+
+    private String run(int code, String command) {
+        var run = ProcessRun.with(cluster, Map.of(), command.split(" ", -1));
+        assertThat(run.code()).as("%s: %s", command, run).isEqualTo(code);
+        return run.out() + run.err();
+    }
+}
