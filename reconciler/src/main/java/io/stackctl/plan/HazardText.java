@@ -50,6 +50,11 @@ public final class HazardText {
         return tokens(hazards).stream().map("--accept "::concat).collect(Collectors.joining(" "));
     }
 
+    /** The compose file's key that accepts all of them. */
+    public static String key(List<Hazard> hazards) {
+        return tokens(hazards).stream().collect(Collectors.joining("\", \"", "x-accept: [\"", "\"]"));
+    }
+
     public static List<String> tokens(List<Hazard> hazards) {
         return hazards.stream().map(Hazard::token).distinct().toList();
     }

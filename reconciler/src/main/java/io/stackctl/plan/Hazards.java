@@ -19,13 +19,18 @@ final class Hazards {
             return List.of();
         }
         var hazards = new ArrayList<Hazard>();
-        hazards.addAll(DetachHazards.of(draft));
+        boolean goesBack = PreviousCommit.isDeployedBy(draft);
+        if (!goesBack || !PreviousCommit.undoesFailure(draft)) {
+            hazards.addAll(DetachHazards.of(draft));
+        }
         hazards.addAll(SplitHazards.of(draft, after));
         hazards.addAll(OverlapHazards.of(draft));
         hazards.addAll(PlainTextHazards.ofNewNetworks(draft.state(), draft.changes, after));
         hazards.addAll(FirewallHazards.of(draft));
         hazards.addAll(RepositoryTakeovers.hazards(draft));
-        hazards.addAll(InputHazards.of(draft));
+        if (!goesBack) {
+            hazards.addAll(InputHazards.of(draft));
+        }
         return hazards.stream().distinct().toList();
     }
 }

@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -40,6 +41,7 @@ final class InputChanges {
     List<Found> since(List<DeployInput> record) {
         List<DeployInput> gone = without(record, supplied);
         List<DeployInput> added = without(supplied, record);
+        firstFile(record, gone);
         overrides(gone, added);
         envFiles(gone, added);
         for (DeployInput absent : only(gone, input -> input.kind() == Kind.OPTIONAL_ENV_FILE)) {
@@ -69,11 +71,25 @@ final class InputChanges {
         return found;
     }
 
+    /** Another first file is an edit like any other, unless it was an override of the one that is now left out. */
+    private void firstFile(List<DeployInput> record, List<DeployInput> gone) {
+        List<DeployInput> promoted = only(supplied, input -> input.kind() == Kind.MAIN_FILE).stream()
+                .flatMap(first -> record.stream().filter(old -> old.kind() != Kind.MAIN_FILE && old.isSameAs(first)))
+                .toList();
+        if (promoted.isEmpty()) {
+            return;
+        }
+        // The first file is recorded only for the services that it defines, and determines whatever no override does.
+        var rest = new TreeSet<>(changed);
+        rest.removeAll(InputSettings.among(changed, settings(promoted.stream())));
+        only(gone, input -> input.kind() == Kind.MAIN_FILE).forEach(file -> add(Cause.LEFT_OUT, file, rest));
+    }
+
     private void overrides(List<DeployInput> gone, List<DeployInput> added) {
         var named = new ArrayList<>(only(added, input -> input.kind() == Kind.OVERRIDE));
         var unnamed = new ArrayList<>(only(added, input -> input.kind() == Kind.FOUND_OVERRIDE));
         var leftOut = new ArrayList<DeployInput>();
-        for (DeployInput file : only(gone, input -> input.kind().isComposeFile())) {
+        for (DeployInput file : only(gone, input -> input.kind().isComposeFile() && input.kind() != Kind.MAIN_FILE)) {
             boolean renamed =
                     (file.kind() == Kind.FOUND_OVERRIDE && takeSuccessor(file, unnamed)) || takeSuccessor(file, named);
             if (!renamed) {
@@ -123,7 +139,12 @@ final class InputChanges {
 
     /** Temporary files come first, so that they and no forgotten file are matched with the next temporary ones. */
     private static List<DeployInput> without(List<DeployInput> inputs, List<DeployInput> others) {
-        var rest = new ArrayList<>(only(inputs, input -> others.stream().noneMatch(input::isSameAs)));
+        var byName = new TreeMap<String, List<DeployInput>>();
+        others.forEach(other ->
+                byName.computeIfAbsent(other.name(), _ -> new ArrayList<>()).add(other));
+        var rest = new ArrayList<>(only(
+                inputs,
+                input -> byName.getOrDefault(input.name(), List.of()).stream().noneMatch(input::isSameAs)));
         rest.sort((first, second) -> Boolean.compare(second.isTemporary(), first.isTemporary()));
         return rest;
     }

@@ -10,6 +10,7 @@ import io.stackctl.release.run.RunTemplates;
 import io.stackctl.spec.ServiceSpec;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -22,6 +23,10 @@ final class InputHazards {
     private final PlanDraft draft;
     private final ReportedInputs reported;
     private final StackRevision current;
+    private final Optional<StackRevision> failedRelease;
+
+    /** The distinct files that the reported services read, by revision number. */
+    private final Map<Long, Optional<List<DeployInput>>> recordedFiles = new TreeMap<>();
 
     /** The findings by token, and within it by service. */
     private final SortedMap<String, SortedMap<String, Found>> findings = new TreeMap<>();
@@ -30,6 +35,7 @@ final class InputHazards {
         this.draft = draft;
         this.reported = InputRecords.reported(draft);
         this.current = current;
+        this.failedRelease = failedRelease(draft);
     }
 
     static List<Hazard> of(PlanDraft draft) {
@@ -49,7 +55,7 @@ final class InputHazards {
         }
         var found = new ArrayList<>(find(planned, name, current));
         // What the failed release lacked too was accepted for it.
-        failedRelease().filter(failed -> failed.inputs().containsKey(name)).ifPresent(failed -> {
+        failedRelease.filter(failed -> failed.inputs().containsKey(name)).ifPresent(failed -> {
             List<String> sinceFailure =
                     find(planned, name, failed).stream().map(InputHazards::key).toList();
             found.removeIf(finding -> !sinceFailure.contains(key(finding)));
@@ -87,23 +93,34 @@ final class InputHazards {
 
     /** A new service has no record, so those of the deploy's other services tell whether its file is new. */
     private List<Found> addedByOverride(String name, StackRevision revision) {
-        List<List<DeployInput>> records = revision.inputs().entrySet().stream()
-                .filter(entry -> reported.covers(entry.getKey()))
-                .map(entry -> entry.getValue())
-                .toList();
+        var files = recordedFiles.computeIfAbsent(revision.number(), _ -> recordedFiles(revision));
         return reported.supplied().getOrDefault(name, List.of()).stream()
                 .filter(file -> file.kind() == DeployInput.Kind.FOUND_OVERRIDE
                         && file.settings().contains(InputSettings.SERVICE))
-                .filter(file -> records.isEmpty()
+                .filter(file -> files.isEmpty()
                         ? reported.overrideLooksNew()
-                        : records.stream()
-                                .flatMap(List::stream)
-                                .noneMatch(old -> old.kind() == file.kind() || old.isSameAs(file)))
+                        : files.get().stream().noneMatch(old -> old.kind() == file.kind() || old.isSameAs(file)))
                 .map(file -> new Found(Cause.PICKED_UP, file, new TreeSet<>()))
                 .toList();
     }
 
-    private Optional<StackRevision> failedRelease() {
+    /** Empty if no reported service has a record. */
+    private Optional<List<DeployInput>> recordedFiles(StackRevision revision) {
+        List<List<DeployInput>> records = revision.inputs().entrySet().stream()
+                .filter(entry -> reported.covers(entry.getKey()))
+                .map(Map.Entry::getValue)
+                .toList();
+        return records.isEmpty()
+                ? Optional.empty()
+                : Optional.of(records.stream()
+                        .flatMap(List::stream)
+                        .filter(input -> input.kind().isComposeFile())
+                        .map(file -> new DeployInput(file.kind(), file.name(), List.of()))
+                        .distinct()
+                        .toList());
+    }
+
+    private static Optional<StackRevision> failedRelease(PlanDraft draft) {
         var stack = RunTemplates.beforeRuns(draft.state(), draft.stack().orElseThrow());
         return stack.current()
                 .filter(last -> last.origin() instanceof RevisionOrigin.AutomaticRollback)

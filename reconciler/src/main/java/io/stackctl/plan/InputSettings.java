@@ -20,7 +20,7 @@ public final class InputSettings {
     /** Stands for the existence of the service, which the first file that defines it determines. */
     public static final String SERVICE = "service";
 
-    private static final String BUILD = "build";
+    static final String BUILD = "build";
     private static final List<String> MAPS = List.of("environment", "labels", "deploy.labels");
     private static final List<String> NAMED = List.of(
             "image",

@@ -1,5 +1,6 @@
 package io.stackctl.plan;
 
+import io.stackctl.release.run.RunTemplates;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.Rollout;
 import io.stackctl.spec.RunOnce;
@@ -48,6 +49,7 @@ final class OverlapHazards {
     private static boolean startsFirst(ServiceSpec spec) {
         return !spec.mode().job()
                 && RunOnce.source(spec).isEmpty()
+                && !RunTemplates.isTemplate(spec)
                 && spec.order(spec.update()) == Rollout.Order.START_FIRST;
     }
 

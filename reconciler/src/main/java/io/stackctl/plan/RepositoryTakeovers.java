@@ -26,12 +26,22 @@ final class RepositoryTakeovers {
     private final Checkout checkout;
     private final List<SourceRepository> recorded;
     private final TreeSet<String> inFile = new TreeSet<>();
+    private final TreeSet<String> changed = new TreeSet<>();
+    private final boolean addsService;
 
     private RepositoryTakeovers(PlanDraft draft) {
         this.draft = draft;
         this.checkout = draft.context().checkout();
         this.recorded = draft.stack().map(Stack::repositories).orElse(List.of());
         draft.spec().services().forEach(service -> inFile.add(service.name()));
+        draft.steps.stream()
+                .filter(step ->
+                        step instanceof PlanStep.Remove && step.subject().kind() == ObjectKind.SERVICE)
+                .forEach(step -> changed.add(step.subject().name()));
+        draft.planned.stream()
+                .filter(PlannedService::changesVersion)
+                .forEach(planned -> changed.add(planned.spec().name()));
+        this.addsService = draft.planned.stream().anyMatch(PlannedService::isNew);
     }
 
     static List<Hazard> hazards(PlanDraft draft) {
@@ -91,7 +101,7 @@ final class RepositoryTakeovers {
         var affected = new TreeSet<String>();
         var theirs = new TreeSet<>(other.services());
         liveServices()
-                .filter(live -> theirs.contains(live.name()) && (isChanged(live) || isJoined(live)))
+                .filter(live -> theirs.contains(live.name()) && isAffected(live))
                 .forEach(live -> affected.add(live.name()));
         if (affected.isEmpty()) {
             return Optional.empty();
@@ -107,18 +117,9 @@ final class RepositoryTakeovers {
                                 "To keep both, deploy to a stack of another name; a project sets it with `name:` in its file")));
     }
 
-    private boolean isChanged(Service live) {
-        Subject subject = Subject.of(live);
-        return draft.steps.stream()
-                        .anyMatch(step -> step instanceof PlanStep.Remove
-                                && step.subject().equals(subject))
-                || draft.planned.stream()
-                        .anyMatch(planned -> planned.spec().name().equals(live.name()) && planned.changesVersion());
-    }
-
-    /** Whether a new service would treat the live one as its own. */
-    private boolean isJoined(Service live) {
-        return inFile.contains(live.name()) && draft.planned.stream().anyMatch(PlannedService::isNew);
+    private boolean isAffected(Service live) {
+        // A new service would treat the live one as its own.
+        return changed.contains(live.name()) || (addsService && inFile.contains(live.name()));
     }
 
     /** Another repository loses its services only through a hazard, which someone must accept. */

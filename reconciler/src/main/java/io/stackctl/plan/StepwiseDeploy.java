@@ -69,6 +69,7 @@ public final class StepwiseDeploy {
                         .get(found.id())
                         .orElseThrow()
                         .acceptances()))
+                .or(() -> Owners.stack(before.with(changes), name))
                 .orElseGet(() -> new Stack(new StackId(context.ids().next()), name, List.of(), false));
         var deploy = new StepwiseDeploy(before, changes, stack, context);
         deploy.adopt();

@@ -26,12 +26,17 @@ final class DeployedShop implements AutoCloseable {
     final Map<String, String> variables = new HashMap<>();
     final ProcessCluster cluster;
     String name = "shop";
+    String stdin = "";
 
     private final Path directory;
 
     DeployedShop(Path directory) throws Exception {
+        this(directory, new ProcessCluster(directory));
+    }
+
+    DeployedShop(Path directory, ProcessCluster cluster) throws Exception {
         this.directory = directory;
-        cluster = new ProcessCluster(directory);
+        this.cluster = cluster;
         for (int tag = 0; tag < 100; tag++) {
             cluster.engine().addImage("app:" + tag);
         }
@@ -54,7 +59,7 @@ final class DeployedShop implements AutoCloseable {
         var environment = new HashMap<>(variables);
         environment.put("PATH", directory.toString());
         String arguments = line.replace("@", directory + "/") + " " + name;
-        return ProcessRun.with(cluster, environment, arguments.split(" +", -1));
+        return ProcessRun.reading(stdin, cluster, environment, arguments.split(" +", -1));
     }
 
     ProcessRun deploy(String options) {

@@ -229,6 +229,46 @@ class InputHazardsTest {
     }
 
     @Test
+    void standardInputIsAFileWithoutAName() throws IOException {
+        writeServices();
+        shop.variables.put("TOKEN", "hunter2");
+        shop.passes("-c @web.yml -c @production.yml");
+        shop.stdin = Files.readString(directory.resolve("web.yml"));
+        shop.variables.put("TAG", "2");
+        shop.passes("-c - -c @production.yml");
+        shop.variables.put("TOKEN", "");
+        shop.refuses("-c - -c @production.yml", "empty:TOKEN");
+        shop.variables.put("TOKEN", "hunter2");
+        assertThat(shop.deploy("-c -").code()).isEqualTo(8);
+        shop.passes("-c @web.yml -c @production.yml");
+
+        for (String release : List.of("one", "two")) {
+            shop.stdin = "services: {web: {environment: {RELEASE: " + release + "}}}";
+            shop.passes("-c @web.yml -c @production.yml -c -");
+        }
+        shop.refuses("-c @web.yml -c -", "input:production.yml");
+        shop.refusesUntilAccepted("-c @web.yml -c @production.yml", "input:temporary-override");
+    }
+
+    @Test
+    void theFirstFileMayBeAnotherButNotBeLeftOutBelowItsOverride() throws IOException {
+        writeServices();
+        shop.write("next.yml", "services: {web: {image: 'app:2', environment: {LOGIN: required}, " + FAST + "}}");
+        shop.write("production.yml", "services: {web: {image: 'app:3'}}");
+        shop.passes("-c @web.yml");
+        shop.passes("-c @next.yml");
+        shop.passes("-c @web.yml -c @production.yml");
+        shop.passes("-c @next.yml -c @production.yml");
+        shop.refusesUntilAccepted("-c @production.yml", "input:next.yml");
+
+        shop.passes("-c @next.yml -c @production.yml");
+        shop.write(
+                "production.yml",
+                Files.readString(directory.resolve("next.yml")).replace("app:2", "app:4"));
+        shop.passes("-c @production.yml");
+    }
+
+    @Test
     void eachServiceKeepsItsOwnRecord() throws IOException {
         writeServices();
         shop.passes("-c @web.yml -c @production.yml -c @db.yml");
@@ -256,7 +296,7 @@ class InputHazardsTest {
         assertThat(shop.revision().number()).isEqualTo(1);
         assertThat(shop.revision().inputs().get("web"))
                 .extracting(DeployInput::name)
-                .containsExactly("production.yml", "TOKEN");
+                .containsExactly("web.yml", "production.yml", "TOKEN");
         shop.refuses("-c @web.yml", "input:production.yml");
     }
 

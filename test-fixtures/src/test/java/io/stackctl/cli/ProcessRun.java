@@ -8,6 +8,7 @@ import io.stackctl.cli.framework.Terminal;
 import io.stackctl.cluster.Grant;
 import io.stackctl.node.agent.ProcessCluster;
 import io.stackctl.plan.Hazard;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -78,6 +79,13 @@ public record ProcessRun(int code, String out, String err, List<Hazard> hazards)
         return run(channels, variables, new ByteArrayOutputStream(), Terminals.NONE, arguments);
     }
 
+    /** Runs the command with this text on stdin. */
+    static ProcessRun reading(
+            String input, ProcessCluster cluster, Map<String, String> variables, String... arguments) {
+        var in = new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8));
+        return run(cluster::channel, variables, in, new ByteArrayOutputStream(), Terminals.NONE, arguments);
+    }
+
     /** For a command that connects only once. It closes the channel. */
     static ProcessRun over(ManagedChannel channel, String... arguments) {
         return run(() -> channel, Map.of(), new ByteArrayOutputStream(), Terminals.NONE, arguments);
@@ -89,11 +97,21 @@ public record ProcessRun(int code, String out, String err, List<Hazard> hazards)
             ByteArrayOutputStream err,
             Terminals terminals,
             String... arguments) {
+        return run(channels, variables, InputStream.nullInputStream(), err, terminals, arguments);
+    }
+
+    private static ProcessRun run(
+            Supplier<ManagedChannel> channels,
+            Map<String, String> variables,
+            InputStream in,
+            ByteArrayOutputStream err,
+            Terminals terminals,
+            String... arguments) {
         var out = new ByteArrayOutputStream();
         var terminal = new Terminal(
                 new PrintStream(out, true, StandardCharsets.UTF_8),
                 new PrintStream(err, true, StandardCharsets.UTF_8),
-                InputStream.nullInputStream(),
+                in,
                 terminals == Terminals.STDIN_AND_STDOUT,
                 terminals == Terminals.STDOUT || terminals == Terminals.STDIN_AND_STDOUT,
                 false);

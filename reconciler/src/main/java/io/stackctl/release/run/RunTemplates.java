@@ -6,6 +6,7 @@ import io.stackctl.cluster.StackRevision;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.ServiceSpec;
 import java.util.List;
+import java.util.Map;
 
 /** Recognizes the services that {@code run} deploys without replicas, and the revisions that it creates for them. */
 public final class RunTemplates {
@@ -40,8 +41,9 @@ public final class RunTemplates {
         if (revision.restores().isPresent() || revision.number() != previous.number() + 1) {
             return false;
         }
-        return revision.services().values().stream()
-                .filter(key -> !previous.services().containsValue(key))
+        return revision.services().entrySet().stream()
+                .filter(entry -> !entry.getValue().equals(previous.services().get(entry.getKey())))
+                .map(Map.Entry::getValue)
                 .flatMap(key -> state.specs().get(key).stream())
                 .anyMatch(RunTemplates::isTemplate);
     }

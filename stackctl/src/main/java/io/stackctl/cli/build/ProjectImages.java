@@ -2,6 +2,7 @@ package io.stackctl.cli.build;
 
 import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.Requests;
+import io.stackctl.cli.client.Responses;
 import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
@@ -10,6 +11,7 @@ import io.stackctl.cli.image.LocalEngine;
 import io.stackctl.cli.image.NodePlatforms;
 import io.stackctl.cli.image.PushedImage;
 import io.stackctl.compose.model.ComposeFile;
+import io.stackctl.plan.StackPlan;
 import io.stackctl.spec.Platform;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.StackSpec;
@@ -17,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -67,14 +70,9 @@ public final class ProjectImages {
             throws CommandException, ClusterException, InterruptedException {
         var nodes = client.nodes().nodes();
         var platforms = NodePlatforms.of(nodes);
-        var needed = request.stack().services().stream()
-                .map(service -> service.container().image())
-                .collect(Collectors.toSet());
+        var needed = imagesOf(request);
         var targets = BuildPlan.of(file, wholeStack, nodes, needed::contains);
-        var pending = new TreeMap<String, List<Platform>>();
-        targets.forEach(target -> pending.put(
-                target.image(),
-                target.platforms().stream().map(NodePlatforms::parse).distinct().toList()));
+        var pending = platformsByImage(targets);
         var local = new LocalOnlyImages(
                 request.stack().services().stream()
                         .filter(service ->
@@ -113,6 +111,31 @@ public final class ProjectImages {
         }
         // Uploads come last, because managers delete an uploaded image if no deploy uses it soon.
         return uploads.isEmpty() ? built : deliver(built, uploads, reasons, preflight.deployedServices(request));
+    }
+
+    /** The plan if every build gives a new image. Empty if no image goes to a registry, or the managers cannot plan now. */
+    public Optional<StackPlan> planBeforePush(ComposeFile file, StackSpec wholeStack, Requests.Deploy request)
+            throws CommandException, ClusterException, InterruptedException {
+        var targets = BuildPlan.of(file, wholeStack, client.nodes().nodes(), imagesOf(request)::contains);
+        return targets.stream().noneMatch(this::isPushed)
+                ? Optional.empty()
+                : new Preflight(client, true)
+                        .checkBeforeBuilds(request, platformsByImage(targets))
+                        .map(Responses.Preview::plan);
+    }
+
+    private static Set<String> imagesOf(Requests.Deploy request) {
+        return request.stack().services().stream()
+                .map(service -> service.container().image())
+                .collect(Collectors.toSet());
+    }
+
+    private static Map<String, List<Platform>> platformsByImage(List<BuildTarget> targets) {
+        var platforms = new TreeMap<String, List<Platform>>();
+        targets.forEach(target -> platforms.put(
+                target.image(),
+                target.platforms().stream().map(NodePlatforms::parse).distinct().toList()));
+        return platforms;
     }
 
     /** The arguments for uploading an image from the local Docker Engine with {@link ImagePush}. */

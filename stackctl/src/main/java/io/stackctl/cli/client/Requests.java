@@ -119,7 +119,10 @@ public final class Requests {
                     message,
                     gitRevision,
                     registryAuth,
-                    new DeploySettings("", Optional.empty(), 0).skipping(settings.skippedServices()),
+                    new DeploySettings("", Optional.empty(), 0)
+                            .skipping(settings.skippedServices())
+                            .renewingAnonymousVolumes(settings.renewAnonymousVolumes())
+                            .withInputs(settings.inputs()),
                     source);
         }
 

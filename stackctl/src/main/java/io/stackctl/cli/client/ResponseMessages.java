@@ -119,7 +119,8 @@ public final class ResponseMessages {
                 List.copyOf(reply.getUncheckedList()),
                 ResponseCodec.unresolvedImages(reply),
                 ForecastCodec.read(reply),
-                DowntimeCodec.read(reply.getDowntime()));
+                DowntimeCodec.read(reply.getDowntime()),
+                Optional.of(reply.getFailure()).filter(text -> !text.isEmpty()));
     }
 
     static Responses.ServiceChangeResult service(ServiceReply reply) throws DecodeException {

@@ -63,14 +63,19 @@ public final class Responses {
         }
     }
 
-    /** The plan of a deploy. {@code warnings} and {@code uncheckedServices} are as in {@link DeployResult}. */
+    /**
+     * The plan of a deploy. {@code warnings} and {@code uncheckedServices} are as in {@link DeployResult}.
+     *
+     * @param failure why the deploy would fail although it has a plan; only {@link RevisionClient#checkDeploy} reports it
+     */
     public record Preview(
             StackPlan plan,
             List<String> warnings,
             List<String> uncheckedServices,
             SortedMap<String, String> unresolvedImages,
             Optional<Forecast> forecast,
-            Downtime downtime) {}
+            Downtime downtime,
+            Optional<String> failure) {}
 
     /**
      * The result of creating or updating a service.

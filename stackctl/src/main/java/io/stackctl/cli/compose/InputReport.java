@@ -107,7 +107,8 @@ public final class InputReport {
     private DeployInput input(InputTrace.Use use, SortedSet<String> settings) {
         Kind kind = use.kind();
         if (use.equals(file(Kind.OVERRIDE, composeFiles.getFirst()))) {
-            return new DeployInput(Kind.MAIN_FILE, names.of(use.name()), List.of());
+            return new DeployInput(
+                    Kind.MAIN_FILE, names.of(use.name()), composeFiles.size() == 1 ? List.of() : List.copyOf(settings));
         }
         if (kind == Kind.OVERRIDE && files.hasFoundOverride()) {
             kind = Kind.FOUND_OVERRIDE;

@@ -13,6 +13,7 @@ import io.stackctl.cluster.Bytes;
 import io.stackctl.compose.model.ComposeFile;
 import io.stackctl.plan.ObjectKind;
 import io.stackctl.plan.PlanStep;
+import io.stackctl.plan.StackPlan;
 import io.stackctl.report.ServiceState;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.StackSpec;
@@ -114,6 +115,15 @@ public record PreparedDeploy(
             upload.send(context, client, request.stack().name(), quiet);
         }
         return with(pinned, new Unchanged(unchanged.binds(), images.unchangedCount()));
+    }
+
+    /** See {@link ProjectImages#planBeforePush}. */
+    public Optional<StackPlan> planBeforePush(CommandContext context, ClusterClient client)
+            throws CommandException, ClusterException, InterruptedException {
+        return fileToBuild.isEmpty()
+                ? Optional.empty()
+                : new ProjectImages(context, client, ProjectImages.Delivery.REGISTRY, true)
+                        .planBeforePush(fileToBuild.get(), wholeStack, request);
     }
 
     /** Fails if the request conflicts with a service that it skips. The result holds only under the stack's lock. */

@@ -6,6 +6,7 @@ import io.stackctl.plan.HazardText;
 import io.stackctl.template.TerminalText;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Option;
 
@@ -38,6 +39,23 @@ public final class AcceptOption {
     /** Like {@link #submit(CommandContext, Attempt)}. {@code effect} says what a refusal leaves as it is. */
     public <T, E extends Exception> T submit(CommandContext context, String effect, Attempt<T, E> attempt)
             throws E, CommandException, ClusterException, InterruptedException {
+        return submit(context, effect, tokens, hazards -> "add: " + HazardText.options(hazards), attempt);
+    }
+
+    /** For a command that deploys a compose file, but has no such option. */
+    public static <T, E extends Exception> T submitFile(CommandContext context, String effect, Attempt<T, E> attempt)
+            throws E, CommandException, ClusterException, InterruptedException {
+        return submit(
+                context, effect, List.of(), hazards -> "add to the compose file: " + HazardText.key(hazards), attempt);
+    }
+
+    private static <T, E extends Exception> T submit(
+            CommandContext context,
+            String effect,
+            List<String> tokens,
+            Function<List<Hazard>, String> howToAccept,
+            Attempt<T, E> attempt)
+            throws E, CommandException, ClusterException, InterruptedException {
         var accepted = new ArrayList<>(tokens);
         for (int questions = 0; ; questions++) {
             try {
@@ -47,15 +65,15 @@ public final class AcceptOption {
                 if (hazards.isEmpty()) {
                     throw refused;
                 }
-                String cluster = context.describeCluster();
+                String cluster = "cluster " + context.clusterName();
                 String heading = "refused on " + cluster + "; " + effect + "\n";
+                String advice = "  If this is intended, " + howToAccept.apply(hazards);
                 if (!context.isPersonPresent() || questions == MAX_QUESTIONS) {
-                    throw new CommandException(heading + text(HazardText.withOptions(hazards)), hazards);
+                    throw new CommandException(heading + text(HazardText.lines(hazards)) + "\n" + advice, hazards);
                 }
                 String question = "This change would do harm on " + cluster + ":\n" + text(HazardText.lines(hazards));
                 if (!Confirmation.agrees(context, question)) {
-                    throw new CommandException(
-                            ExitCode.HAZARD, heading + "  If this is intended, add: " + HazardText.options(hazards));
+                    throw new CommandException(ExitCode.HAZARD, heading + advice);
                 }
                 accepted.addAll(HazardText.tokens(hazards));
             }

@@ -139,6 +139,11 @@ public record CommandContext(
                 + contextName().map(name -> " (context " + name + ")").orElse("");
     }
 
+    /** The context's name, or else the address. */
+    String clusterName() throws CommandException {
+        return contextName().orElse(host().toString());
+    }
+
     public HostAddress host() throws CommandException {
         return hosts().getFirst();
     }

@@ -22,10 +22,7 @@ final class SelectedCluster implements ChangeTarget {
         this.client = client;
         this.hosts = context.hosts();
         this.anyNode = anyNode;
-        var host = hosts.getFirst().toString();
-        this.name = context.contextName()
-                .map(selected -> selected + " (" + host + ")")
-                .orElse(host);
+        this.name = context.clusterName() + (context.contextName().isPresent() ? " (" + hosts.getFirst() + ")" : "");
     }
 
     @Override

@@ -113,7 +113,9 @@ final class DeployReplies {
         }
         // A deploy that checks itself before a build shows no plan, and should not wait for a rehearsal.
         PlanMessage rehearsed = message.getCheckPorts()
-                ? PlanCodec.toMessage(requireAccepted(plan))
+                ? PlanCodec.toMessage(requireAccepted(plan)).toBuilder()
+                        .setFailure(decoded.imageFailure().orElse(""))
+                        .build()
                 : rehearsals.describe(state, requireAccepted(plan));
         var unchecked = decoded.unchecked()
                 .withWarnings(decoded.imageFailure().map(failure -> "the deploy would fail: " + failure).stream()

@@ -49,6 +49,7 @@ final class ServiceMessages {
         var request = new ServiceRequests.Create(
                 new RequestId(message.getRequestId()),
                 resolved.spec(),
+                !message.getPartOfStack().isEmpty(),
                 message.getOptions().getAllowPending(),
                 registryCredentials.encryptedCredentials(List.of(resolved.spec())),
                 consent(message.getOptions()));

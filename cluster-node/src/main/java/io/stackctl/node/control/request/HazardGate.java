@@ -49,12 +49,12 @@ public record HazardGate(ClusterState before, Request.Context context, Consent c
         List<Hazard> unaccepted = consent.unaccepted(hazards);
         return unaccepted.isEmpty()
                 ? new Request.Planned.Accepted<>(withAcceptance(planned.changes(), hazards, stack), planned.reply())
-                : new Request.Planned.Refused<>(refusal(unaccepted, text));
+                : new Request.Planned.Refused<>(refusal("nothing was changed", unaccepted, text));
     }
 
-    private static RequestError refusal(List<Hazard> unaccepted, Function<List<Hazard>, List<String>> text) {
+    static RequestError refusal(String effect, List<Hazard> unaccepted, Function<List<Hazard>, List<String>> text) {
         List<Hazard> listed = unaccepted.stream().limit(MAX_LISTED).toList();
-        String message = "refused; nothing was changed\n" + String.join("\n", text.apply(listed));
+        String message = "refused; " + effect + "\n" + String.join("\n", text.apply(listed));
         return new RequestError(RequestError.Kind.HAZARD, message, List.of(), List.of(), listed);
     }
 

@@ -4,6 +4,8 @@ import io.stackctl.cluster.Answered;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.RequestId;
 import io.stackctl.node.control.loop.Request;
+import io.stackctl.node.control.loop.RequestError;
+import io.stackctl.plan.HazardText;
 import io.stackctl.plan.PlanContext;
 import io.stackctl.plan.StackPlanner;
 import io.stackctl.plan.StepwiseDeploy;
@@ -34,6 +36,12 @@ public record PartOfStack<T>(Request<T> request, String stack, boolean removes) 
             return new Planned.Refused<>(PlanRefusals.refusal(List.of(busyRefusal.get())));
         }
         return switch (request.plan(state, context)) {
+            case Planned.Refused<T>(var error)
+            when error.kind() == RequestError.Kind.HAZARD ->
+                new Planned.Refused<>(HazardGate.refusal(
+                        "this service was not changed, but any earlier steps of the deploy remain",
+                        error.hazards(),
+                        HazardText::withLabel));
             case Planned.Refused<T> refused -> refused;
             case Planned.Accepted<T>(var changes, var reply) -> {
                 var planContext = new PlanContext(context.now(), context.ids(), "", "", Optional.empty());

@@ -11,6 +11,8 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.SpecVersion;
+import io.stackctl.cluster.Stack;
+import io.stackctl.cluster.StackId;
 import io.stackctl.node.control.loop.Request;
 import io.stackctl.node.control.loop.RequestError;
 import io.stackctl.plan.Consent;
@@ -50,6 +52,7 @@ public final class ServiceRequests {
     public record Create(
             RequestId id,
             ServiceSpec spec,
+            boolean partOfDeploy,
             boolean allowPending,
             SortedMap<String, SortedMap<String, SealedLogin>> logins,
             Consent consent)
@@ -72,6 +75,7 @@ public final class ServiceRequests {
                     planned(outcome, state, Optional.of(spec), false, logins),
                     outcome,
                     spec,
+                    partOfDeploy,
                     gate(state, context, consent, spec));
         }
 
@@ -117,7 +121,7 @@ public final class ServiceRequests {
                     : ServicePlans.update(state, live.get(), basedOn, spec, allowPending, planContext);
             var planned =
                     planned(recordNoOpUpdate(live.get(), outcome), state, Optional.of(spec), partOfDeploy, logins);
-            return gated(planned, outcome, spec, gate(state, context, consent, spec));
+            return gated(planned, outcome, spec, partOfDeploy, gate(state, context, consent, spec));
         }
 
         /**
@@ -247,12 +251,26 @@ public final class ServiceRequests {
     }
 
     private static Request.Planned<Result> gated(
-            Request.Planned<Result> planned, ServicePlans.Outcome outcome, ServiceSpec spec, HazardGate gate) {
+            Request.Planned<Result> planned,
+            ServicePlans.Outcome outcome,
+            ServiceSpec spec,
+            boolean partOfDeploy,
+            HazardGate gate) {
         if (planned instanceof Request.Planned.Accepted<Result> accepted
                 && outcome instanceof ServicePlans.Outcome.Accepted change) {
             String stack = Owners.name(gate.before(), change.service().stack())
                     .orElseGet(() -> spec.labels().getOrDefault(Namespace.LABEL, ""));
-            return gate.pass(accepted, ServicePlans.hazards(gate.before(), spec, change), stack);
+            var hazards = ServicePlans.hazards(gate.before(), spec, change);
+            if (partOfDeploy
+                    && !hazards.isEmpty()
+                    && Owners.stack(gate.before(), stack).isEmpty()) {
+                // This call begins the stack, which must exist to record the consent.
+                var changes = new ArrayList<>(accepted.changes());
+                changes.add(new Change.PutStack(
+                        new Stack(new StackId(gate.context().ids().next()), stack, List.of(), false)));
+                return gate.pass(new Request.Planned.Accepted<>(changes, accepted.reply()), hazards, stack);
+            }
+            return gate.pass(accepted, hazards, stack);
         }
         return planned;
     }

@@ -56,7 +56,8 @@ class ClockStepTest {
                 .build()
                 .withSchedule(Optional.of(new Schedule("0 3 * * *", "UTC", Schedule.Overlap.ALLOW, 10)));
         Replies.await(loop.submitWhenLeader(
-                new ServiceRequests.Create(new RequestId("r"), job, true, Immutable.emptyMap(), Consent.NONE), LIMIT));
+                new ServiceRequests.Create(new RequestId("r"), job, false, true, Immutable.emptyMap(), Consent.NONE),
+                LIMIT));
         awaitDue("2030-01-01T03:00:00Z");
     }
 

@@ -190,8 +190,7 @@ public final class RunCommand implements Callable<Integer>, SpecCustomizer {
                         + BuildAdvice.commandLine(context.arguments(), 1 + command.size())));
     }
 
-    private ServiceState deploy(ClusterClient client, RunTemplate template)
-            throws CommandException, ClusterException, InterruptedException {
+    private ServiceState deploy(ClusterClient client, RunTemplate template) throws Exception {
         template.deploy(!noDependencies, registryAuth);
         return find(client, template.serviceName())
                 .orElseThrow(() -> CommandException.error("service " + template.serviceName() + " was removed"));

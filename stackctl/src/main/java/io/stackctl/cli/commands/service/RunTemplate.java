@@ -8,6 +8,7 @@ import io.stackctl.cli.compose.FileSelection;
 import io.stackctl.cli.compose.LocalProject;
 import io.stackctl.cli.compose.PreparedDeploy;
 import io.stackctl.cli.compose.StackInput;
+import io.stackctl.cli.framework.AcceptOption;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.framework.ExitCode;
@@ -95,8 +96,7 @@ final class RunTemplate {
     }
 
     /** Returns once the template is deployed and, if requested, its dependencies are up. */
-    void deploy(boolean withDependencies, boolean registryAuth)
-            throws CommandException, ClusterException, InterruptedException {
+    void deploy(boolean withDependencies, boolean registryAuth) throws Exception {
         requireDeployable(deployed.orElse(List.of()));
         PreparedDeploy prepared = prepare(List.of(shortName), withDependencies, registryAuth);
         List<ServiceSpec> selected = prepared.request().stack().services();
@@ -236,10 +236,11 @@ final class RunTemplate {
                 last.result() == StackRevision.Result.ROLLING ? last.onFailure() : Optional.empty();
         return request.withSettings(new Requests.DeploySettings("", onFailure, history.size() + 1)
                 .withTimeout(request.settings().timeout())
+                .accepting(request.settings().accepted())
                 .skipping(request.settings().skippedServices()));
     }
 
-    private void apply(PreparedDeploy prepared) throws CommandException, ClusterException, InterruptedException {
+    private void apply(PreparedDeploy prepared) throws Exception {
         Requests.Deploy request = prepared.request();
         try (var lock = client.lock(
                 List.of(stack),
@@ -254,7 +255,12 @@ final class RunTemplate {
                 throw deployedConcurrently();
             }
             prepared.checkSkippedServices(client);
-            var result = client.deploy(inheritSettings(request), lock);
+            Requests.Deploy inherited = inheritSettings(request);
+            var result = AcceptOption.submitFile(
+                    context,
+                    "the command was not started",
+                    tokens -> client.deploy(
+                            inherited.withSettings(inherited.settings().accepting(tokens)), lock));
             result.warnings().forEach(warning -> context.printNotice("WARNING: " + warning));
             var printer = ProgressPrinters.quiet(context.terminal().err(), stack);
             ExitCode code = new DeployWait(

@@ -251,7 +251,7 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand, G
         try {
             var client = connection.client();
             // Builds come before the lock, so that other deploys do not wait for them.
-            var built = buildAndUpload(client, prepared, printer);
+            var built = buildAndUpload(client, push ? acceptBeforePush(client, prepared) : prepared, printer);
             return deploy(client, built, printer).number();
         } catch (ClusterException | CommandException refused) {
             printer.onFinished(Optional.ofNullable(refused.getMessage()));
@@ -274,6 +274,21 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand, G
             report.wrap(context, quietPrinter, stack, List.of()).onFinished(Optional.ofNullable(refused.getMessage()));
             throw refused;
         }
+    }
+
+    /** A push moves a tag, which later deploys and unpinned services follow, so a refusal must come first. */
+    private PreparedDeploy acceptBeforePush(ClusterClient client, PreparedDeploy prepared) throws Exception {
+        var plan = prepared.withInputs(client).planBeforePush(context, client);
+        if (plan.isEmpty()) {
+            return prepared;
+        }
+        var hazards = HazardCheck.of(client);
+        return accept.submit(context, tokens -> {
+            var request = prepared.request()
+                    .withSettings(prepared.request().settings().accepting(tokens));
+            hazards.requireAccepted(request, plan.get());
+            return prepared.withRequest(request);
+        });
     }
 
     private PreparedDeploy buildAndUpload(ClusterClient client, PreparedDeploy prepared, ProgressPrinter printer)

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Finds a deploy's hazards where the manager's own refusal does not suffice: before a backup, and while a manager of
+ * Finds a deploy's hazards where the manager's own refusal does not suffice: before a backup or push, and while a manager of
  * 1.5.0 remains. Such a manager knows no hazards, but can be told to refuse a plan that has losses.
  */
 final class HazardCheck {
@@ -64,7 +64,19 @@ final class HazardCheck {
 
     /** Changes nothing, and returns the plan that it checked. The result holds only under the stack's lock. */
     StackPlan requireAccepted(Requests.Deploy request) throws ClusterException, InterruptedException {
-        StackPlan plan = client.revisions().checkDeploy(request).plan();
+        var preview = client.revisions().checkDeploy(request);
+        if (preview.failure().isPresent()) {
+            throw new ClusterException(
+                    ClusterException.Reason.REFUSED,
+                    "nothing was changed: " + preview.failure().get(),
+                    List.of());
+        }
+        requireAccepted(request, preview.plan());
+        return preview.plan();
+    }
+
+    /** Fails if the plan has a hazard that the request does not accept. */
+    void requireAccepted(Requests.Deploy request, StackPlan plan) throws ClusterException, InterruptedException {
         List<Hazard> refused = consent(request).unaccepted(hazards(request, plan));
         if (!refused.isEmpty()) {
             throw new ClusterException(
@@ -74,7 +86,6 @@ final class HazardCheck {
                     List.of(),
                     refused);
         }
-        return plan;
     }
 
     /** All hazards of the request's plan, accepted or not. */

@@ -70,6 +70,6 @@ final class RollbackText {
     private static Responses.Preview unrehearsed(String stack, Responses.DeployResult started) {
         var plan = new StackPlan(stack, "", 0, 0, started.steps(), List.of(), PlacementPreview.NOTHING, List.of());
         return new Responses.Preview(
-                plan, List.of(), List.of(), Immutable.emptyMap(), Optional.empty(), Downtime.UNKNOWN);
+                plan, List.of(), List.of(), Immutable.emptyMap(), Optional.empty(), Downtime.UNKNOWN, Optional.empty());
     }
 }
