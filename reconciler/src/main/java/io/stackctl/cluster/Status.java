@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 
 /**
  * The observed status of a task's container.
@@ -26,6 +27,7 @@ import java.util.SortedMap;
  * @param typedWarnings problems that do not stop the task, such as a limit that the engine does not enforce;
  *     at most {@link Limits#STATUS_WARNINGS}, each a sentence
  * @param anonymousVolumes the engine's names for the container's anonymous volumes, including those of the image, by path
+ * @param writtenStorage by path, the anonymous volume or the host directory in which the node has found the task's data
  */
 @SuppressWarnings("exports") // The typed reasons are not API; their text is.
 public record Status(
@@ -39,7 +41,8 @@ public record Status(
         List<HostPort> hostPorts,
         boolean processExited,
         List<TaskWarning> typedWarnings,
-        SortedMap<String, String> anonymousVolumes) {
+        SortedMap<String, String> anonymousVolumes,
+        SortedMap<String, String> writtenStorage) {
     /** The start of {@link #error} while a task that fails its health check keeps running. */
     public static final String UNHEALTHY = "unhealthy";
 
@@ -63,6 +66,35 @@ public record Status(
                 : List.copyOf(typedWarnings.subList(0, Limits.STATUS_WARNINGS));
         anonymousVolumes =
                 anonymousVolumes.isEmpty() ? NO_VOLUMES : Immutable.sorted((Map<String, String>) anonymousVolumes);
+        writtenStorage = writtenStorage.isEmpty() ? NO_VOLUMES : Immutable.sorted((Map<String, String>) writtenStorage);
+    }
+
+    /** Creates a status without written storage. */
+    public Status(
+            Phase phase,
+            Instant at,
+            TaskActivity activity,
+            Optional<TaskError> storedError,
+            Optional<Integer> exitCode,
+            Optional<String> container,
+            Optional<Instant> runningSince,
+            List<HostPort> hostPorts,
+            boolean processExited,
+            List<TaskWarning> typedWarnings,
+            SortedMap<String, String> anonymousVolumes) {
+        this(
+                phase,
+                at,
+                activity,
+                storedError,
+                exitCode,
+                container,
+                runningSince,
+                hostPorts,
+                processExited,
+                typedWarnings,
+                anonymousVolumes,
+                NO_VOLUMES);
     }
 
     /** Creates a status whose message, error and warnings are known only as text. */
@@ -180,17 +212,18 @@ public record Status(
     /** Returns a copy with only the text of the activity, error and warnings, as formats before 9 store it. */
     public Status untyped() {
         return new Status(
-                phase,
-                at,
-                message(),
-                error(),
-                exitCode,
-                container,
-                runningSince,
-                hostPorts,
-                processExited,
-                warnings(),
-                anonymousVolumes);
+                        phase,
+                        at,
+                        message(),
+                        error(),
+                        exitCode,
+                        container,
+                        runningSince,
+                        hostPorts,
+                        processExited,
+                        warnings(),
+                        anonymousVolumes)
+                .withWrittenStorage(writtenStorage);
     }
 
     /** Whether the container runs but fails its health check. Only a project's tasks stay in that state. */
@@ -205,7 +238,7 @@ public record Status(
                 + activity.failedCheck().map(String::length).orElse(0)
                 + hostPorts.size() * HOST_PORT_LENGTH
                 + warnings().stream().mapToInt(String::length).sum()
-                + anonymousVolumes.entrySet().stream()
+                + Stream.concat(anonymousVolumes.entrySet().stream(), writtenStorage.entrySet().stream())
                         .mapToInt(volume ->
                                 volume.getKey().length() + volume.getValue().length())
                         .sum();
@@ -225,7 +258,8 @@ public record Status(
                 report.hostPorts.isEmpty() ? hostPorts : report.hostPorts,
                 report.processExited,
                 report.typedWarnings,
-                report.anonymousVolumes.isEmpty() ? anonymousVolumes : report.anonymousVolumes);
+                report.anonymousVolumes.isEmpty() ? anonymousVolumes : report.anonymousVolumes,
+                report.writtenStorage.isEmpty() ? writtenStorage : report.writtenStorage);
     }
 
     Status withTime(Instant when) {
@@ -265,6 +299,12 @@ public record Status(
         return texts.isEmpty()
                 ? List.of()
                 : texts.stream().map(TaskWarning::untyped).toList();
+    }
+
+    public Status withWrittenStorage(SortedMap<String, String> storage) {
+        return storage.equals(writtenStorage)
+                ? this
+                : StatusCopy.of(this).writtenStorage(storage).build();
     }
 
     public Status withAnonymousVolumes(SortedMap<String, String> volumes) {

@@ -2,9 +2,11 @@ package io.stackctl.plan;
 
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
+import io.stackctl.cluster.format.Feature;
 import io.stackctl.spec.AnonymousVolumeName;
 import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.SlotVolumeNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -21,19 +23,24 @@ final class AnonymousVolumePlanner {
      * A service that is deployed again after its removal gets its anonymous volumes back, just like its named volumes.
      */
     static ServiceSpec forNewService(PlanDraft draft, ServiceSpec wanted) {
-        if (AnonymousVolumes.generation(wanted) == 0) {
+        boolean plain = isTrackedPlainService(draft, wanted);
+        if (AnonymousVolumes.generation(wanted) == 0 && !plain) {
             return wanted;
         }
         var recorded = recordedNames(draft, wanted);
         int latest = latestGeneration(recorded);
         if (latest == 0 || draft.options().renewAnonymousVolumes()) {
-            return AnonymousVolumes.withGeneration(wanted, latest + 1, List.of());
+            return plain
+                    ? AnonymousVolumes.withData(wanted, latest + 1, List.of())
+                    : AnonymousVolumes.withGeneration(wanted, latest + 1, List.of());
         }
         var paths = recorded.stream()
                 .filter(name -> name.generation() == latest)
                 .flatMap(name -> name.path().stream())
                 .toList();
-        return AnonymousVolumes.withGeneration(wanted, latest, AnonymousVolumes.unmountedImagePaths(wanted, paths));
+        return plain
+                ? AnonymousVolumes.withData(wanted, latest, paths)
+                : AnonymousVolumes.withGeneration(wanted, latest, AnonymousVolumes.unmountedImagePaths(wanted, paths));
     }
 
     /**
@@ -43,7 +50,7 @@ final class AnonymousVolumePlanner {
     static ServiceSpec forChangedService(PlanDraft draft, Service live, ServiceSpec running, ServiceSpec wanted) {
         int generation = AnonymousVolumes.generation(running);
         if (generation == 0 && AnonymousVolumes.generation(wanted) == 0) {
-            return wanted;
+            return isTrackedPlainService(draft, wanted) ? forPlainService(draft, live, running, wanted) : wanted;
         }
         var paths = new ArrayList<>(AnonymousVolumes.imagePaths(running));
         if (generation <= AnonymousVolumes.FIRST_GENERATION) {
@@ -53,7 +60,11 @@ final class AnonymousVolumePlanner {
                             task.status().anonymousVolumes().keySet())));
         }
         var withPersistentVolumes = AnonymousVolumes.withGeneration(
-                wanted, generation > 0 ? generation : latestGeneration(recordedNames(draft, wanted)) + 1, paths);
+                wanted,
+                generation > 0 || hasNamedVolumes(draft, live, running)
+                        ? AnonymousVolumes.generationInNames(running)
+                        : latestGeneration(recordedNames(draft, wanted)) + 1,
+                paths);
         var mounted = AnonymousVolumes.paths(withPersistentVolumes);
         if (draft.options().renewAnonymousVolumes() && !mounted.isEmpty()) {
             return AnonymousVolumes.withGeneration(
@@ -69,13 +80,47 @@ final class AnonymousVolumePlanner {
                 : withPersistentVolumes;
     }
 
+    private static boolean isTrackedPlainService(PlanDraft draft, ServiceSpec spec) {
+        return AnonymousVolumes.isInPlainStack(spec)
+                && Feature.WRITTEN_STORAGE.existsIn(draft.state().settings().format());
+    }
+
+    /** No request lists what the nodes have found, so the running spec supplies it. */
+    private static ServiceSpec forPlainService(PlanDraft draft, Service live, ServiceSpec running, ServiceSpec wanted) {
+        List<String> paths = AnonymousVolumes.imagePaths(running);
+        boolean renews = draft.options().renewAnonymousVolumes()
+                && (!paths.isEmpty()
+                        || draft.state()
+                                .tasks()
+                                .of(live.id())
+                                .values()
+                                .anyMatch(task ->
+                                        !task.status().anonymousVolumes().isEmpty()));
+        return renews
+                ? AnonymousVolumes.withData(wanted, nextGeneration(draft, live, running), List.of())
+                : AnonymousVolumes.withData(wanted, AnonymousVolumes.generationInNames(running), paths);
+    }
+
+    /** Whether a plain stack's service already uses the volumes that it will have in a project. */
+    private static boolean hasNamedVolumes(PlanDraft draft, Service live, ServiceSpec running) {
+        return !AnonymousVolumes.imagePaths(running).isEmpty()
+                || draft.state()
+                        .tasks()
+                        .of(live.id())
+                        .values()
+                        .flatMap(task -> task.status().anonymousVolumes().values().stream())
+                        .anyMatch(name ->
+                                AnonymousVolumeName.parse(running.name(), name).isPresent());
+    }
+
+    /** Also the tasks whose volumes last for one release, because a project takes those over in the same way. */
     private static Stream<Task> tasksWithEngineNamedVolumes(PlanDraft draft, Service live) {
         return draft.state()
                 .tasks()
                 .of(live.id())
                 .values()
-                .filter(task ->
-                        task.status().anonymousVolumes().values().stream().anyMatch(AnonymousVolumes::isEngineName));
+                .filter(task -> task.status().anonymousVolumes().values().stream()
+                        .anyMatch(name -> AnonymousVolumes.isEngineName(name) || SlotVolumeNames.isRenewed(name)));
     }
 
     /** Returns an unused generation. After a rollback, generations newer than the current one still hold data. */
@@ -84,11 +129,12 @@ final class AnonymousVolumePlanner {
                 .specs()
                 .keys()
                 .filter(key -> key.service().equals(live.id()))
-                .mapToInt(key -> AnonymousVolumes.generation(draft.state().spec(key)))
+                .mapToInt(
+                        key -> AnonymousVolumes.generationInNames(draft.state().spec(key)))
                 .max()
                 .orElse(0);
         return Math.max(
-                        Math.max(stored, AnonymousVolumes.generation(spec)),
+                        Math.max(stored, AnonymousVolumes.generationInNames(spec)),
                         latestGeneration(recordedNames(draft, spec)))
                 + 1;
     }

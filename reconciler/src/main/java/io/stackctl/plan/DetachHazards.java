@@ -30,7 +30,10 @@ final class DetachHazards {
 
     private Optional<Hazard> hazard(Finding finding) {
         MountContent data = finding.loss().data();
-        boolean renewed = draft.options().renewAnonymousVolumes()
+        boolean disposable = draft.planned.stream()
+                .map(PlannedService::spec)
+                .anyMatch(spec -> spec.name().equals(finding.service()) && AnonymousVolumes.isDisposable(spec));
+        boolean renewed = (draft.options().renewAnonymousVolumes() || disposable)
                 && AnonymousVolumeName.parse(finding.service(), data.volume()).isPresent();
         if (data.readOnly() || renewed) {
             return Optional.empty();

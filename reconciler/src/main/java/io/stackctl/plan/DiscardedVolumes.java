@@ -3,6 +3,7 @@ package io.stackctl.plan;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
+import io.stackctl.cluster.format.Feature;
 import io.stackctl.schedule.Place;
 import io.stackctl.schedule.Slots;
 import io.stackctl.spec.AnonymousVolumes;
@@ -54,6 +55,8 @@ final class DiscardedVolumes {
 
     private static List<DataLoss> losses(
             ClusterState state, Service live, String cause, BiPredicate<Task, String> discarded) {
+        boolean keptByNodes = AnonymousVolumes.keepsWrittenData(state.spec(live))
+                && Feature.WRITTEN_STORAGE.existsIn(state.settings().format());
         if (state.spec(live).mode().job()) {
             return List.of();
         }
@@ -61,7 +64,9 @@ final class DiscardedVolumes {
         Place.all(state.tasks().of(live.id())).stream()
                 .flatMap(place -> Stream.concat(place.occupants().stream(), place.finalAttempt().stream()))
                 .forEach(task -> task.status().anonymousVolumes().forEach((path, name) -> {
-                    if (AnonymousVolumes.isEngineName(name) && discarded.test(task, path)) {
+                    if (AnonymousVolumes.isEngineName(name)
+                            && !(keptByNodes && keepsData(state, task))
+                            && discarded.test(task, path)) {
                         nodes.computeIfAbsent(path, _ -> new TreeSet<>())
                                 .add(VolumeReasons.name(state, task.node().orElseThrow()));
                     }
@@ -76,6 +81,15 @@ final class DiscardedVolumes {
                         cause,
                         "stackctl cp " + quoted(live.name() + ":" + path.getKey()) + " ."))
                 .toList();
+    }
+
+    /** An older daemon deletes the volumes with the container. */
+    private static boolean keepsData(ClusterState state, Task task) {
+        return task.node()
+                .flatMap(state.nodes()::get)
+                .filter(node ->
+                        Feature.WRITTEN_STORAGE.existsIn(node.description().maxLogFormat()))
+                .isPresent();
     }
 
     /**

@@ -37,7 +37,7 @@ final class AnonymousVolumeRecorder implements Stage {
         for (var task : draft.state().tasks().of(service.id())) {
             specs.add(task.spec());
             var reported = task.status().anonymousVolumes().keySet();
-            if (!reported.isEmpty() && generation(draft.spec(task)) == generation) {
+            if (!reported.isEmpty() && AnonymousVolumes.generationInNames(draft.spec(task)) == generation) {
                 paths.addAll(AnonymousVolumes.unmountedImagePaths(draft.spec(task), reported));
             }
         }
@@ -61,17 +61,10 @@ final class AnonymousVolumeRecorder implements Stage {
     private static ServiceSpec amended(ServiceSpec spec, int generation, Set<String> paths) {
         var withPersistentVolumes = AnonymousVolumes.generation(spec) > 0
                 ? spec
-                : AnonymousVolumes.withGeneration(spec, AnonymousVolumes.FIRST_GENERATION, List.of());
-        return generation(spec) == generation && !paths.isEmpty()
+                : AnonymousVolumes.withGeneration(
+                        spec, AnonymousVolumes.generationInNames(spec), AnonymousVolumes.imagePaths(spec));
+        return AnonymousVolumes.generationInNames(spec) == generation && !paths.isEmpty()
                 ? AnonymousVolumes.withImagePaths(withPersistentVolumes, paths)
                 : withPersistentVolumes;
-    }
-
-    /**
-     * Returns the generation of the spec's anonymous volumes. A spec whose anonymous volumes were not persistent counts
-     * as the first generation, because the first generation adopts those volumes.
-     */
-    private static int generation(ServiceSpec spec) {
-        return Math.max(AnonymousVolumes.FIRST_GENERATION, AnonymousVolumes.generation(spec));
     }
 }

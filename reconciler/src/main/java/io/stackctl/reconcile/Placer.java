@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -66,14 +67,18 @@ final class Placer implements Stage {
         services.values().forEach(service -> prepareLoads(draft, loads, service));
         draft.addresses().load(draft.state(), networksThatMayNeedGateways(draft, candidates));
         // Tasks that use volumes or belong to a co-located group go first, because they have the fewest eligible nodes.
+        var slotHomes = new SlotHomes(draft);
+        Function<Candidate, Optional<VolumeScheduler.Home>> home =
+                candidate -> slotHomes.of(draft.spec(candidate.service()), candidate.place(), candidate.task());
         var byVolumes = candidates.stream()
                 .collect(Collectors.partitioningBy(candidate -> VolumeMount.any(draft.spec(candidate.task()))
+                        || home.apply(candidate).isPresent()
                         || draft.volumes().isGrouped(draft.state(), draft.spec(candidate.service()))));
         var failovers = DueFailovers.of(draft.state(), draft.now());
         byVolumes.getOrDefault(true, List.of()).stream()
                 .sorted(Comparator.comparing(candidate -> draft.spec(candidate.task()), VolumeScheduler.ORDER))
                 .takeWhile(_ -> !draft.reachedChangeLimit())
-                .forEach(candidate -> placeWithVolumes(draft, loads, failovers, candidate));
+                .forEach(candidate -> placeWithVolumes(draft, loads, failovers, candidate, home.apply(candidate)));
         // Only now, so that a standby that still waits cannot take the room of one that was promoted.
         StandbyCapacity.reserve(draft.state(), loads);
         var others = byVolumes.getOrDefault(false, List.of());
@@ -245,13 +250,17 @@ final class Placer implements Stage {
     }
 
     private static void placeWithVolumes(
-            TickDraft draft, NodeLoads loads, DueFailovers failovers, Candidate candidate) {
+            TickDraft draft,
+            NodeLoads loads,
+            DueFailovers failovers,
+            Candidate candidate,
+            Optional<VolumeScheduler.Home> home) {
         if (awaitsItsTurn(draft, candidate)) {
             return;
         }
         var task = candidate.task();
         var decision = asReplacement(
-                loads, candidate, () -> draft.volumes().place(draft.state(), loads, task.spec(), task.slot()));
+                loads, candidate, () -> draft.volumes().place(draft.state(), loads, task.spec(), task.slot(), home));
         switch (decision) {
             case VolumeScheduler.Decision.Placed(var node, var records) -> {
                 countReplacement(draft, loads, candidate, node);

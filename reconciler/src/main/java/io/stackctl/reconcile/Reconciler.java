@@ -18,6 +18,7 @@ public final class Reconciler {
             // Where the data is comes first, so that no task is replaced or placed before its volumes are recorded.
             new VolumeOwners(),
             new AnonymousVolumeRecorder(),
+            new WrittenVolumeRecorder(),
             new VolumeLocator(),
             // A promotion needs current standby records, and begins a transfer whose tasks the next stage stops.
             new StandbyRecords(),

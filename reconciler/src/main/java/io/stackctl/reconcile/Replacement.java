@@ -69,6 +69,7 @@ final class Replacement {
         return order == Rollout.Order.START_FIRST
                 // No task starts beside a leased one, even if the update removes the lease.
                 && draft.spec(old).pace().lease().isEmpty()
+                && !SlotHomes.hasAnonymousData(draft.spec(service), draft.spec(old), old)
                 && !SlotUpdates.keepsSingleWriter(service, draft.spec(service), draft.spec(old), old.slot())
                 // A new volume takes over the old task's writable copy of uploaded files, so that task must have
                 // stopped.

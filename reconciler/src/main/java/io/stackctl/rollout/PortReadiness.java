@@ -327,6 +327,7 @@ public final class PortReadiness {
                 report.hostPorts(),
                 report.processExited(),
                 report.typedWarnings(),
-                report.anonymousVolumes());
+                report.anonymousVolumes(),
+                report.writtenStorage());
     }
 }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -12,8 +13,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Presents the anonymous volumes of a project's service as named volumes, one for each replica and path. This preserves
- * their data when tasks are replaced. The volumes' generation and paths are stored in service labels, so that recording
+ * Presents the anonymous volumes of a service as named volumes, one for each replica and path: all those of a project,
+ * and those in which a node has found data for a plain stack. This preserves their data when tasks are replaced.
+ * The volumes' generation and paths are stored in service labels, so that recording
  * them replaces no task and a one-off task does not inherit them.
  */
 public final class AnonymousVolumes {
@@ -31,9 +33,16 @@ public final class AnonymousVolumes {
 
     /**
      * The prefix of a service label whose value is a {@code VOLUME} of the image, which is known only after a node has
-     * inspected the image.
+     * inspected the image. In a plain stack, it names each path at which a node has found data.
      */
     private static final String IMAGE_LABEL = "io.stackctl.image-volume.";
+
+    /** The generation of a plain stack's service, once it is not the first. */
+    private static final String RENEWAL_LABEL = "io.stackctl.volume-generation";
+
+    /** Files below these paths are never meant to outlive a release. */
+    private static final List<String> TEMPORARY_PATHS =
+            List.of("/tmp/", "/run/", "/var/run/", "/var/cache/", "/var/log/");
 
     private static final int MAX_PATH_LENGTH = 4096;
     private static final Pattern GENERATION = Pattern.compile("[1-9][0-9]{0,8}");
@@ -55,9 +64,66 @@ public final class AnonymousVolumes {
         return text != null && !spec.mode().job() && GENERATION.matcher(text).matches() ? Integer.parseInt(text) : 0;
     }
 
+    /** The generation in the names of the service's anonymous volumes, in a project or in a plain stack. */
+    public static int generationInNames(ServiceSpec spec) {
+        int generation = generation(spec);
+        if (generation > 0) {
+            return generation;
+        }
+        String text = spec.labels().get(RENEWAL_LABEL);
+        return text != null && GENERATION.matcher(text).matches() ? Integer.parseInt(text) : FIRST_GENERATION;
+    }
+
+    /** Whether this is a long-running service of a plain stack. */
+    public static boolean isInPlainStack(ServiceSpec spec) {
+        return spec.labels().containsKey(Namespace.LABEL)
+                && generation(spec) == 0
+                && !spec.mode().job()
+                && RunOnce.source(spec).isEmpty();
+    }
+
+    /** Whether the nodes decide, by the image and the path, which of the service's anonymous volumes hold data. */
+    public static boolean keepsWrittenData(ServiceSpec spec) {
+        return isInPlainStack(spec) && !isDisposable(spec);
+    }
+
+    /** Whether a service label says that tasks may leave their anonymous volumes and host directories behind. */
+    public static boolean isDisposable(ServiceSpec spec) {
+        return "true".equals(spec.labels().get(MountSpec.Volume.DISPOSABLE_LABEL));
+    }
+
+    /** Whether a release of a plain stack renews an anonymous volume at this path, whatever the image has there. */
+    public static boolean isTemporary(String path) {
+        return TEMPORARY_PATHS.stream().anyMatch((path + "/")::startsWith);
+    }
+
+    /** The paths at which a plain stack's service is known to have data in an anonymous volume. */
+    public static List<String> dataPaths(ServiceSpec spec) {
+        // The scheduler asks this of every spec, and few have such a label.
+        SortedMap<String, String> following = spec.labels().tailMap(IMAGE_LABEL);
+        if (following.isEmpty() || !following.firstKey().startsWith(IMAGE_LABEL) || !keepsWrittenData(spec)) {
+            return List.of();
+        }
+        List<String> recorded = imagePaths(spec);
+        return Stream.concat(
+                        declaredPaths(spec).stream().filter(recorded::contains),
+                        unmountedImagePaths(spec, recorded).stream())
+                .toList();
+    }
+
+    /** Returns a plain stack's spec with the given generation, and with data at exactly the given paths. */
+    public static ServiceSpec withData(ServiceSpec spec, int generation, Collection<String> paths) {
+        var labels = new TreeMap<>(withGeneration(spec, generation, paths).labels());
+        labels.remove(LABEL);
+        if (generation > FIRST_GENERATION) {
+            labels.put(RENEWAL_LABEL, Integer.toString(generation));
+        }
+        return labels.equals(spec.labels()) ? spec : spec.withLabels(labels);
+    }
+
     /** The spec's mounts, with a name for each anonymous volume that is preserved, followed by the image's volumes. */
     public static List<MountSpec> mounts(ServiceSpec spec) {
-        if (generation(spec) == 0) {
+        if (!preservesAny(spec)) {
             return spec.container().mounts();
         }
         var mounts = new ArrayList<>(spec.container().mounts());
@@ -65,26 +131,33 @@ public final class AnonymousVolumes {
             mounts.add(new MountSpec.Volume(
                     Optional.empty(), path, false, false, Optional.empty(), Immutable.emptyMap(), Optional.empty()));
         }
-        mounts.replaceAll(mount ->
-                mount instanceof MountSpec.Volume volume && volume.name().isEmpty()
-                        ? withGeneratedName(spec, volume)
-                        : mount);
+        SortedSet<String> preserved = paths(spec);
+        mounts.replaceAll(mount -> mount instanceof MountSpec.Volume volume
+                        && volume.name().isEmpty()
+                        && preserved.contains(normalizePath(volume.target()))
+                ? withGeneratedName(spec, volume)
+                : mount);
         return mounts;
+    }
+
+    private static boolean preservesAny(ServiceSpec spec) {
+        return generation(spec) > 0 || !dataPaths(spec).isEmpty();
     }
 
     /** Returns an equivalent spec that lists the preserved anonymous volumes as named volumes. */
     public static ServiceSpec withNamedVolumes(ServiceSpec spec) {
-        if (generation(spec) == 0) {
+        if (!preservesAny(spec)) {
             return spec;
         }
         var labels = new TreeMap<>(spec.labels());
         labels.remove(LABEL);
+        labels.keySet().removeIf(key -> key.startsWith(IMAGE_LABEL));
         return spec.withLabels(labels).withContainer(spec.container().withMounts(mounts(spec)));
     }
 
     /** The known mount paths of the service's preserved anonymous volumes. */
     public static SortedSet<String> paths(ServiceSpec spec) {
-        var paths = new TreeSet<String>();
+        var paths = new TreeSet<>(dataPaths(spec));
         if (generation(spec) > 0) {
             paths.addAll(declaredPaths(spec));
             paths.addAll(unmountedImagePaths(spec, imagePaths(spec)));
@@ -140,6 +213,7 @@ public final class AnonymousVolumes {
     public static ServiceSpec withGeneration(ServiceSpec spec, int generation, Collection<String> imagePaths) {
         var labels = new TreeMap<>(spec.labels());
         labels.keySet().removeIf(key -> key.startsWith(IMAGE_LABEL));
+        labels.remove(RENEWAL_LABEL);
         labels.put(LABEL, Integer.toString(generation));
         imagePaths.stream()
                 .distinct()
@@ -179,8 +253,12 @@ public final class AnonymousVolumes {
     private static MountSpec withGeneratedName(ServiceSpec spec, MountSpec.Volume volume) {
         var labels = new TreeMap<>(volume.labels());
         Optional.ofNullable(spec.labels().get(Namespace.LABEL)).ifPresent(stack -> labels.put(Namespace.LABEL, stack));
+        if (isDisposable(spec)) {
+            labels.put(MountSpec.Volume.DISPOSABLE_LABEL, "true");
+        }
         return new MountSpec.Volume(
-                Optional.of(AnonymousVolumeName.template(spec, generation(spec), normalizePath(volume.target()))),
+                Optional.of(
+                        AnonymousVolumeName.template(spec, generationInNames(spec), normalizePath(volume.target()))),
                 volume.target(),
                 volume.readOnly(),
                 volume.noCopy(),

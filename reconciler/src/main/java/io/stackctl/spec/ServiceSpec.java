@@ -173,9 +173,14 @@ public record ServiceSpec(
                 .build();
     }
 
-    /** The effective update order. A lease forces stop-first, because two tasks of a slot must never overlap. */
+    /** The effective update order. A lease forces stop-first, because two tasks of a slot must never overlap. So does data
+     * in a plain stack's anonymous volume, which the file never asked two tasks to share. */
     public Rollout.Order order(Rollout rollout) {
-        return pace.lease().isPresent() ? Rollout.Order.STOP_FIRST : rollout.order();
+        return rollout.order() == Rollout.Order.STOP_FIRST
+                        || pace.lease().isPresent()
+                        || !AnonymousVolumes.dataPaths(this).isEmpty()
+                ? Rollout.Order.STOP_FIRST
+                : rollout.order();
     }
 
     public ServiceSpec withLabels(SortedMap<String, String> others) {

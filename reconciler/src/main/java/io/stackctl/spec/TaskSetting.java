@@ -18,9 +18,7 @@ final class TaskSetting<T> {
             new TaskSetting<>("networks", ServiceSpec::networks, NormalForm::networks),
             new TaskSetting<>("ports", TaskSetting::hostPorts, NormalForm::ports),
             exact("x-lease", spec -> spec.pace().lease()),
-            exact(
-                    "deploy.labels " + AnonymousVolumes.LABEL,
-                    spec -> Math.max(AnonymousVolumes.FIRST_GENERATION, AnonymousVolumes.generation(spec))));
+            exact("deploy.labels " + AnonymousVolumes.LABEL, AnonymousVolumes::generationInNames));
 
     private final String name;
     private final Function<ServiceSpec, T> value;

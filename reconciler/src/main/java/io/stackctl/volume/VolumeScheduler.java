@@ -56,6 +56,13 @@ public final class VolumeScheduler {
         }
     }
 
+    /**
+     * The node on which a slot's earlier task has left files without a volume record.
+     *
+     * @param reasonToStay why the task waits for that node; if empty, it only prefers the node
+     */
+    public record Home(NodeId node, Optional<String> reasonToStay) {}
+
     private final VolumeIndex index;
     private final GroupAffinity groups;
 
@@ -115,6 +122,11 @@ public final class VolumeScheduler {
 
     /** Chooses the node of the slot's task, and adds the task to the loads. */
     public Decision place(ClusterState state, NodeLoads loads, SpecKey key, Slot slot) {
+        return place(state, loads, key, slot, Optional.empty());
+    }
+
+    /** The slot's recorded volumes and its group take precedence over {@code home}. */
+    public Decision place(ClusterState state, NodeLoads loads, SpecKey key, Slot slot, Optional<Home> home) {
         var spec = state.spec(key);
         var allowed = allowed(state, spec, slot);
         var blocker = transferReason(state, spec, slot, allowed)
@@ -139,6 +151,21 @@ public final class VolumeScheduler {
                     allowed instanceof VolumeAffinity.Nodes.Only
                             ? pendingReason(state, loads, key, slot, allowed)
                             : groups.pendingReason(state, loads, key, group.orElseThrow()));
+        }
+        if (home.isPresent()
+                && (allowed instanceof VolumeAffinity.Nodes.Any || allowed instanceof VolumeAffinity.Nodes.Preferred)) {
+            Optional<String> reason = home.get().reasonToStay();
+            NodeId wanted = home.get().node();
+            boolean suits = reason.isPresent()
+                    || (!hasWrongCopy(state, spec, slot, wanted)
+                            && !(allowed instanceof VolumeAffinity.Nodes.Preferred(var nodes)
+                                    && !nodes.contains(wanted)));
+            if (suits && Scheduler.placeOne(loads, key, wanted::equals).isPresent()) {
+                return new Decision.Placed(wanted, records(state, spec, slot, wanted));
+            }
+            if (reason.isPresent()) {
+                return new Decision.Waiting(new WaitReason.Volume(reason.get()));
+            }
         }
         var node = switch (allowed) {
             case VolumeAffinity.Nodes.Any _ ->

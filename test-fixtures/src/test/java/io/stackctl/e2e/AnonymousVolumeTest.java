@@ -8,6 +8,7 @@ import io.stackctl.fixtures.engine.EngineOptions;
 import io.stackctl.fixtures.engine.TestEngine;
 import io.stackctl.fixtures.engine.TestImages;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.Stream;
@@ -31,13 +32,9 @@ class AnonymousVolumeTest {
             docker(engine, "commit", "--change", "VOLUME /var/lib/.db/", "build", IMAGE);
             docker(engine, "rm", "build");
 
-            // A plain stack loses the data at each update, and the plan says so once there is any.
             good(node, "deploy", "-c", file(node, 1, "serve"), "demo");
-            assertThat(good(node, "diff", "-c", file(node, 2, "serve"), "demo")).doesNotContain("stackctl cp");
             shell(node, "echo 1 > /var/lib/.db/rows");
-            assertThat(good(node, "diff", "-c", file(node, 2, "serve"), "demo"))
-                    .contains("stackctl cp demo_db:/var/lib/.db .")
-                    .doesNotContain("demo_db:/store");
+            assertThat(good(node, "diff", "-c", file(node, 2, "serve"), "demo")).doesNotContain("stackctl cp");
             shell(node, "echo a > /store/rows");
 
             // The first deploy as a project fails, and rolls back to the spec of the plain stack.
@@ -77,6 +74,83 @@ class AnonymousVolumeTest {
             good(node, "rm", "--volumes", "--yes", "demo");
             assertThat(good(node, "volume", "ls", "--quiet")).isEmpty();
         }
+    }
+
+    @Test
+    void aPlainStackKeepsItsDataAndRenewsWhatTheImageFills() throws Exception {
+        try (var engine = TestEngine.start(EngineOptions.withLiveRestore());
+                var node = Installation.founded(root, engine.host())) {
+            docker(
+                    engine,
+                    "run",
+                    "--name",
+                    "build",
+                    "--network",
+                    "none",
+                    TestImages.BOX,
+                    "sh",
+                    "-c",
+                    "mkdir /modules && echo image > /modules/lib");
+            docker(engine, "commit", "--change", "VOLUME /var/lib/.db/ /modules /var/log/app", "build", IMAGE);
+            docker(engine, "rm", "build");
+
+            // With empty volumes, the new task starts beside the old one, on volumes that the engine names.
+            good(node, "deploy", "-c", startingFirst(node, 1), "demo");
+            assertThat(good(node, "deploy", "-c", startingFirst(node, 2), "demo"))
+                    .doesNotContain("renewed");
+            shell(
+                    node,
+                    "echo 1 > /var/lib/.db/rows; echo a > /store/rows; echo task > /modules/lib; echo line > /var/log/app/log");
+
+            assertThat(good(node, "deploy", "-c", startingFirst(node, 3), "demo"))
+                    .contains(
+                            "renewed the anonymous volume at /modules", "renewed the anonymous volume at /var/log/app");
+            assertThat(rows(node)).isEqualTo("1 a");
+            assertThat(shell(node, "cat /modules/lib; ls /var/log/app").strip()).isEqualTo("image");
+            String container = shell(node, "echo second > /modules/lib; hostname");
+            good(node, "deploy", "-c", startingFirst(node, 3), "demo");
+            assertThat(shell(node, "hostname")).isEqualTo(container);
+
+            good(node, "stop", "demo_db");
+            good(node, "start", "demo_db");
+            assertThat(rows(node)).isEqualTo("1 a");
+            assertThat(shell(node, "cat /modules/lib").strip()).isEqualTo("second");
+
+            node.killDaemon();
+            engine.crash();
+            engine.boot();
+            node.restartDaemon();
+            node.awaitDaemon();
+            Await.until(
+                    "the task is replaced",
+                    Duration.ofSeconds(60),
+                    () -> node.query("exec", "demo_db", "true").code() == 0);
+            assertThat(rows(node)).isEqualTo("1 a");
+            assertThat(shell(node, "cat /modules/lib").strip()).isEqualTo("second");
+
+            good(node, "deploy", "-c", startingFirst(node, 4), "demo");
+            assertThat(good(node, "volume", "ls", "--quiet").lines().filter(name -> name.endsWith(".modules")))
+                    .as("the current copy and one previous copy")
+                    .hasSize(2);
+
+            good(node, "rm", "demo");
+            good(node, "deploy", "-c", startingFirst(node, 4), "demo");
+            assertThat(rows(node)).isEqualTo("1 a");
+            good(node, "deploy", "-V", "-c", startingFirst(node, 4), "demo");
+            assertThat(rows(node)).isEmpty();
+            good(node, "rollback", "demo");
+            assertThat(rows(node)).isEqualTo("1 a");
+
+            good(node, "rm", "--volumes", "--yes", "demo");
+            assertThat(good(node, "volume", "ls", "--quiet")).isEmpty();
+        }
+    }
+
+    private static String startingFirst(Installation node, int release) throws IOException {
+        Path file = Path.of(file(node, release, "serve"));
+        return Files.writeString(
+                        file, Files.readString(file).replace("{monitor: 1s}", "{monitor: 1s, order: start-first}"))
+                .toString();
     }
 
     private static String file(Installation node, int release, String behavior) throws IOException {

@@ -7,6 +7,7 @@ import io.stackctl.cluster.TaskId;
 import io.stackctl.cluster.TaskKey;
 import io.stackctl.node.limits.AgentLimits;
 import io.stackctl.node.store.DurableFiles;
+import io.stackctl.spec.Immutable;
 import io.stackctl.view.NodePicture;
 import io.stackctl.view.PictureDelta;
 import io.stackctl.wire.DecodeException;
@@ -144,7 +145,7 @@ public final class LocalState {
 
     /** The file keeps its format, so that a node can return to the previous version, which rejects unknown fields. */
     private static TaskReport savedReport(TaskKey key, Status status) {
-        return report(key, status.untyped());
+        return report(key, status.untyped().withWrittenStorage(Immutable.emptyMap()));
     }
 
     private static TaskReport.Builder reportBuilder(TaskKey key) {

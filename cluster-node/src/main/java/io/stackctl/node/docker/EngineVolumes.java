@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.Predicate;
 
 /** The engine's named volumes, and the containers that mount them. */
 public interface EngineVolumes {
@@ -57,6 +58,14 @@ public interface EngineVolumes {
     /** The binds of the containers that Compose created for the project, running or not. None if containers cannot be listed. */
     default List<ComposeBind> composeBinds(String project) throws RuntimeFailure {
         return List.of();
+    }
+
+    /**
+     * Tests a temporary volume that the engine has filled with what the image has at the path. Nothing of the image runs.
+     * False if containers cannot be created.
+     */
+    default boolean testImageContent(String image, String path, Predicate<Volume> test) throws RuntimeFailure {
+        return false;
     }
 
     /** The directory on the engine's host that contains the local volumes. */

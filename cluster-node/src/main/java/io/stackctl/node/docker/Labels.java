@@ -15,6 +15,7 @@ public final class Labels {
     public static final String NODE = "io.stackctl.node";
     public static final String TASK = "io.stackctl.task";
     public static final String SERVICE = "io.stackctl.service";
+    public static final String SERVICE_NAME = "com.docker.swarm.service.name";
     public static final String VERSION = "io.stackctl.version";
     public static final String NETWORK = "io.stackctl.network";
 
@@ -29,6 +30,9 @@ public final class Labels {
      * by named volumes that persist across tasks. Containers created by an earlier version of stackctl lack it.
      */
     public static final String ANONYMOUS_VOLUMES = "io.stackctl.anonymous-volumes";
+
+    /** The generation of the anonymous volumes of a plain stack's container. It is the first if the label is absent. */
+    public static final String VOLUME_GENERATION = "io.stackctl.volume-generation";
 
     public static final String NEW_VOLUMES = "new";
 
@@ -59,7 +63,7 @@ public final class Labels {
         labels.put("com.docker.swarm.task.name", containerName(task));
         labels.put("com.docker.swarm.node.id", owner.node().value());
         labels.put("com.docker.swarm.service.id", task.key().service().value());
-        labels.put("com.docker.swarm.service.name", task.spec().name());
+        labels.put(SERVICE_NAME, task.spec().name());
         labels.putAll(of(owner));
         labels.put(TASK, task.key().task().value());
         labels.put(SERVICE, task.key().service().value());

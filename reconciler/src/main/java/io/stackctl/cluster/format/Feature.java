@@ -82,6 +82,8 @@ public enum Feature {
     RUN_CONTENTS(13),
     /** New networks are encrypted if a node has a public address, unless their option says {@code false}. */
     DEFAULT_ENCRYPTION(14),
+    /** Nodes report where a plain stack's task has data, and its replacement stays with that data. */
+    WRITTEN_STORAGE(14),
     /** The manager refuses a change with a hazard that was not accepted. */
     HAZARDS(14),
     /** Older managers let only an admin delete a volume. */

@@ -71,6 +71,7 @@ public final class StatusCodec {
         return message.setHalted(status.processExited())
                 .addAllWarnings(status.warnings())
                 .addAllAnonymousVolumes(Pairs.toMessages(status.anonymousVolumes()))
+                .addAllWrittenStorage(Pairs.toMessages(status.writtenStorage()))
                 .build();
     }
 
@@ -112,7 +113,8 @@ public final class StatusCodec {
                 Decoding.each(message.getHostPortsList(), StatusCodec::hostPort),
                 message.getHalted(),
                 warnings(message),
-                Pairs.fromMessages(message.getAnonymousVolumesList()));
+                Pairs.fromMessages(message.getAnonymousVolumesList()),
+                Pairs.fromMessages(message.getWrittenStorageList()));
     }
 
     private static ListeningPorts ports(StatusMessage message) {

@@ -67,7 +67,7 @@ public final class StackInput {
 
     @Option(
             names = {"-V", "--renew-anon-volumes"},
-            description = "Give the services of a project new anonymous volumes instead of keeping their data")
+            description = "Give services new anonymous volumes instead of keeping their data")
     private boolean renewAnonymousVolumes;
 
     @Option(

@@ -10,6 +10,7 @@ import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.MountSpec;
+import io.stackctl.spec.SlotVolumeNames;
 import io.stackctl.view.TaskAssignment;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -62,7 +63,10 @@ final class AnonymousMounts {
         }
         int generation = AnonymousVolumes.generation(task.spec());
         if (generation == 0) {
-            return inheritLegacyVolumes(container);
+            Optional<SlotVolumes> slot = SlotVolumes.of(context, task);
+            return slot.isPresent()
+                    ? new PlainMounts(slot.get(), task).apply(container)
+                    : inheritLegacyVolumes(container);
         }
         var engine = context.runtime().volumes();
         if (generation == AnonymousVolumes.FIRST_GENERATION && engine.isPresent()) {
@@ -89,7 +93,7 @@ final class AnonymousMounts {
         var previous = predecessors().stream()
                 .flatMap(container ->
                         Optional.ofNullable(container.anonymousVolumes().get(path)).stream())
-                .filter(AnonymousVolumes::isEngineName)
+                .filter(old -> AnonymousVolumes.isEngineName(old) || SlotVolumeNames.isRenewed(old))
                 .findFirst();
         var source = previous.isPresent() ? engine.find(previous.get()) : Optional.<EngineVolumes.Volume>empty();
         if (source.isEmpty()) {

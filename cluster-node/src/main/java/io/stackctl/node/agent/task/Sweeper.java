@@ -5,6 +5,7 @@ import io.stackctl.node.docker.ContainerRuntime.ContainerSummary;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.limits.AgentLimits;
 import io.stackctl.node.limits.Limits;
+import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.wire.retry.Deadline;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -159,8 +160,22 @@ public final class Sweeper implements AutoCloseable {
         if (orphan.running()) {
             context.runtime().stop(orphan.container(), AgentLimits.UNKNOWN_TASK_GRACE);
         }
+        keepAnonymousVolumes(orphan);
         context.runtime().remove(orphan.container());
         return null;
+    }
+
+    /** The task may have been stopped while this node was away, and its data must outlast that. */
+    private void keepAnonymousVolumes(ContainerSummary orphan) throws RuntimeFailure {
+        if (context.runtime().volumes().isPresent()
+                && orphan.writableMounts().stream().anyMatch(AnonymousVolumes::isEngineName)) {
+            Optional<SlotVolumes> slot = context.runtime()
+                    .inspect(orphan.container())
+                    .flatMap(container -> SlotVolumes.of(context, container));
+            if (slot.isPresent()) {
+                var _ = slot.get().settle(Optional.empty());
+            }
+        }
     }
 
     private static void await(Future<?> removal) throws RuntimeFailure, InterruptedException {

@@ -51,6 +51,7 @@ public final class TaskRunner implements Runnable {
     private final TaskHooks hooks;
     private final TaskVolumes volumes;
     private final ForeignWriterWatch foreignWriters;
+    private final WrittenStorageWatch storage;
     private final ManualStop manualStop;
     private final boolean newOnNode;
     private boolean adopted;
@@ -86,6 +87,7 @@ public final class TaskRunner implements Runnable {
         this.queue = new StartQueue(context, inbox, tracker);
         this.volumes = new TaskVolumes(context, tracker);
         this.foreignWriters = new ForeignWriterWatch(tracker);
+        this.storage = new WrittenStorageWatch(context);
         this.retries = new EngineRetries(context, tracker, taskContainer.stopper(), outage);
         this.runningCheck = new RunningContainerCheck(context, inbox, tracker, taskContainer, hooks, retries);
     }
@@ -154,16 +156,24 @@ public final class TaskRunner implements Runnable {
         }
     }
 
-    /** Looks for foreign writers while it waits, because the engine's events about them do not reach this runner. */
+    /** Looks for new data and for foreign writers while it waits, because no event about them reaches this runner. */
     private Instructions awaitStep(Optional<Duration> timeout) throws InterruptedException {
-        Duration interval = ForeignWriterWatch.INTERVAL;
+        Duration interval = storage.isWatching() ? WrittenStorageWatch.INTERVAL : ForeignWriterWatch.INTERVAL;
         Optional<Duration> left = timeout;
-        while (pollForeignWriters()
+        while (pollStorage()
                 && left.map(time -> time.compareTo(interval) > 0).orElse(true)
                 && !inbox.awaitSignal(interval)) {
             left = left.map(time -> time.minus(interval));
         }
         return inbox.await(left);
+    }
+
+    /** Returns whether there is anything to watch. */
+    private boolean pollStorage() {
+        if (storage.poll()) {
+            report(tracker.status());
+        }
+        return pollForeignWriters() || storage.isWatching();
     }
 
     private boolean pollForeignWriters() {
@@ -264,6 +274,10 @@ public final class TaskRunner implements Runnable {
         scope.run();
         return switch (preparation.step(task, queue)) {
             case Preparation.Progress.WaitingForNamespaces _ -> awaitNamespaceOwners(instructions);
+            case Preparation.Progress.WaitingForWriter(String path) -> {
+                tracker.setWaiting("waiting for the previous task, which still uses the data at " + path);
+                yield POLL_FOR_VOLUME;
+            }
             case Preparation.Progress.Waiting(String message) -> waitWithMessage(message);
             case Preparation.Progress.Done(Created created) -> {
                 scope.run();
@@ -390,6 +404,10 @@ public final class TaskRunner implements Runnable {
             inbox.setWakeOnEveryDesiredState(true);
             return waitWithMessage("waiting for the project's files");
         }
+        if (!volumes.prepareAnonymousVolumes(task, container)) {
+            context.runtime().remove(container.container());
+            return NextStep.NOW;
+        }
         volumes.warnOfOtherWriters(task);
         writeProjectFiles(task);
         Optional<String> hookWait = hooks.beforeStart(task, container);
@@ -459,7 +477,7 @@ public final class TaskRunner implements Runnable {
         }
         Optional<ContainerState> container = inspect(instructions);
         if (container.isPresent()) {
-            context.runtime().remove(container.get().container());
+            volumes.removeContainer(instructions.assignment(), container.get());
         }
         hooks.cancel(instructions.assignment());
         context.files().remove(key.task().value());
@@ -471,6 +489,9 @@ public final class TaskRunner implements Runnable {
         found.ifPresent(starter::recordState);
         outage.recordState(found);
         context.leases().guards().update(instructions.assignment(), found);
+        if (found.isPresent() && wasStarted(found.get()) && !tracker.phase().terminal()) {
+            storage.begin(instructions.assignment(), found.get());
+        }
         return found;
     }
 
@@ -490,11 +511,12 @@ public final class TaskRunner implements Runnable {
 
     private void report(Status status) {
         if (status.phase().terminal()) {
+            storage.end(inbox.instructions().assignment());
             context.images().release(key);
             attached.ifPresent(start -> start.taskEnded(status.error()));
         }
         if (!inbox.instructions().deleted()) {
-            context.reporter().report(key, status);
+            context.reporter().report(key, status.withWrittenStorage(storage.written()));
         }
         mayBeRunning = status.phase().started();
     }

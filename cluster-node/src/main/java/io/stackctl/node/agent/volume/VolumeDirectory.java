@@ -9,17 +9,21 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /** The directory that holds the data of a volume, at the path through which this process can access it. */
 public record VolumeDirectory(Path path) {
     /** The host's file system, for a daemon that runs in a container with the host's PID namespace. */
     public static final String HOST_ROOT = "/proc/1/root";
+
+    private static final String MOVED = "stackctl-moved";
 
     public static VolumeDirectory of(EngineVolumes.Volume volume) throws IOException {
         if (!volume.onNodeDisk()) {
@@ -46,11 +50,7 @@ public record VolumeDirectory(Path path) {
 
     /** Whether it contains anything but directories, such as {@code lost+found} and empty mount points. */
     public boolean hasFiles() throws IOException {
-        try (var files = Files.find(path.resolve("."), Integer.MAX_VALUE, (_, entry) -> !entry.isDirectory())) {
-            return files.findAny().isPresent();
-        } catch (UncheckedIOException failure) {
-            throw new IOException("cannot read " + path + ": " + failure.getMessage(), failure);
-        }
+        return hasEntry(entry -> !entry.isDirectory());
     }
 
     public boolean isEmpty() throws IOException {
@@ -65,17 +65,44 @@ public record VolumeDirectory(Path path) {
      * nothing, because a second move would replace the moved directory.
      */
     public void moveTo(VolumeDirectory target) throws IOException {
-        var marker = path.resolveSibling("stackctl-moved");
-        if (Files.exists(marker)) {
+        if (isGivenUp()) {
             return;
         }
         Files.move(path, target.path, StandardCopyOption.ATOMIC_MOVE);
-        Files.createFile(marker);
+        giveUp();
         Files.createDirectory(path);
         for (var changed : List.of(target.path, path)) {
             try (var parent = FileChannel.open(changed.resolveSibling("."))) {
                 parent.force(true);
             }
+        }
+    }
+
+    /** Whether the data has been moved, or must never be. */
+    public boolean isGivenUp() {
+        return Files.exists(path.resolveSibling(MOVED));
+    }
+
+    /** Keeps {@link #moveTo} from moving this directory. */
+    public void giveUp() throws IOException {
+        Files.write(path.resolveSibling(MOVED), new byte[0]);
+    }
+
+    /** Deletes everything in the directory. */
+    public void clear() throws IOException {
+        try (var entries = Files.list(path)) {
+            for (Path entry : entries.toList()) {
+                FileSystemCalls.delete(entry);
+            }
+        }
+    }
+
+    /** Whether any entry, including the directory itself, passes the test. */
+    public boolean hasEntry(Predicate<BasicFileAttributes> test) throws IOException {
+        try (var found = Files.find(path.resolve("."), Integer.MAX_VALUE, (_, entry) -> test.test(entry))) {
+            return found.findAny().isPresent();
+        } catch (UncheckedIOException failure) {
+            throw new IOException("cannot read " + path + ": " + failure.getMessage(), failure);
         }
     }
 

@@ -66,7 +66,8 @@ public final class StatusReports {
                 reported.hostPorts().stream().limit(Limits.HOST_PORTS).toList(),
                 reported.processExited(),
                 reported.typedWarnings().stream().map(StatusReports::truncate).toList(),
-                sanitizedAnonymousVolumes(state, reported));
+                storableByPath(state, Feature.ANONYMOUS_VOLUMES, reported.anonymousVolumes()),
+                storableByPath(state, Feature.WRITTEN_STORAGE, reported.writtenStorage()));
     }
 
     private static ListeningPorts storablePorts(ClusterState state, ListeningPorts ports) {
@@ -78,10 +79,11 @@ public final class StatusReports {
                 : ListeningPorts.UNKNOWN;
     }
 
-    private static SortedMap<String, String> sanitizedAnonymousVolumes(ClusterState state, Status reported) {
+    private static SortedMap<String, String> storableByPath(
+            ClusterState state, Feature feature, SortedMap<String, String> reported) {
         var volumes = new TreeMap<String, String>();
-        if (Feature.ANONYMOUS_VOLUMES.existsIn(state.settings().format())) {
-            reported.anonymousVolumes().entrySet().stream()
+        if (feature.existsIn(state.settings().format())) {
+            reported.entrySet().stream()
                     .filter(volume ->
                             volume.getKey().length() + volume.getValue().length() <= Limits.MESSAGE_LENGTH)
                     .limit(AnonymousVolumes.MAX_IMAGE_PATHS)

@@ -121,7 +121,8 @@ public record RestoredState(ClusterState state, Node self, List<Node> removedNod
         for (Task task : backup.tasks().values().toList()) {
             if (task.alive() && task.occupiesSlot() && task.node().equals(Optional.of(self))) {
                 var status = Status.of(Phase.ASSIGNED, now, "assigned")
-                        .withAnonymousVolumes(task.status().anonymousVolumes());
+                        .withAnonymousVolumes(task.status().anonymousVolumes())
+                        .withWrittenStorage(task.status().writtenStorage());
                 changes.add(new Change.PutTask(task.reporting(status).serving(Serving.PENDING)));
             }
         }

@@ -9,6 +9,7 @@ import io.stackctl.spec.AnonymousVolumeName;
 import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.spec.PortSpec;
+import io.stackctl.spec.SlotVolumeNames;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -91,7 +92,8 @@ public final class ContainerReader {
             var name = mount.path("Name").asString("");
             if (AnonymousVolumes.isEngineName(name)
                     ? inherited || !named.contains(name)
-                    : AnonymousVolumeName.parse(service, name).isPresent()) {
+                    : AnonymousVolumeName.parse(service, name).isPresent()
+                            || (name.startsWith(service + ".") && SlotVolumeNames.isRenewed(name))) {
                 volumes.put(
                         AnonymousVolumes.normalizePath(mount.path("Destination").asString("")), name);
             }

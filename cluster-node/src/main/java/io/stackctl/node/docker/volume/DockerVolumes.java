@@ -6,6 +6,7 @@ import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.docker.container.ContainerRequest;
 import io.stackctl.node.docker.http.EngineCall;
 import io.stackctl.node.docker.http.EngineHttp;
+import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.wire.retry.Deadline;
 import java.time.Duration;
 import java.util.List;
@@ -27,6 +28,9 @@ public final class DockerVolumes implements EngineVolumes {
 
     private static final Duration RELEASE_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration RELEASE_POLL_INTERVAL = Duration.ofMillis(100);
+
+    /** The name is fixed, so that the next test removes a container that a killed daemon has left. */
+    private static final String IMAGE_TEST_CONTAINER = "stackctl-image-content";
 
     private final EngineHttp http;
     private final Duration releaseTimeout;
@@ -176,6 +180,32 @@ public final class DockerVolumes implements EngineVolumes {
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw new RuntimeFailure(RuntimeFailure.Kind.REFUSED, "interrupted while removing volume " + name);
+        }
+    }
+
+    @Override
+    public synchronized boolean testImageContent(String image, String path, Predicate<Volume> test)
+            throws RuntimeFailure {
+        removeContainer(IMAGE_TEST_CONTAINER);
+        var body = ContainerRequest.object().put("Image", image).put("NetworkDisabled", true);
+        body.putArray("Entrypoint").add("never-started");
+        body.putObject("Volumes").putObject(path);
+        body.putObject("HostConfig").put("NetworkMode", "none");
+        try {
+            var _ = http.call(EngineCall.post("containers", "create")
+                    .with("name", IMAGE_TEST_CONTAINER)
+                    .withBody(body)
+                    .withTimeout(REMOVE_TIMEOUT));
+            for (JsonNode mount : http.call(EngineCall.get("containers", IMAGE_TEST_CONTAINER, "json"))
+                    .path("Mounts")) {
+                if (AnonymousVolumes.normalizePath(mount.path("Destination").asString(""))
+                        .equals(path)) {
+                    return find(mount.path("Name").asString("")).filter(test).isPresent();
+                }
+            }
+            return false;
+        } finally {
+            removeContainer(IMAGE_TEST_CONTAINER);
         }
     }
 

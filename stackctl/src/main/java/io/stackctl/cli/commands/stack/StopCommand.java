@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
             "  stackctl stop demo_worker demo_mail",
             "",
             "Replica counts are remembered: stackctl start or the next deploy starts the tasks again.",
-            "The containers are removed, and so are their anonymous volumes, except in a project.",
+            "The containers are removed. A stack's services keep their anonymous volumes.",
             "Networks, secrets, configs, named volumes and published ports are kept."
         })
 public final class StopCommand implements Callable<Integer>, ProjectCommand {

@@ -8,7 +8,9 @@ import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.framework.Confirmation;
 import io.stackctl.policy.VolumeDeletion;
+import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.Namespace;
+import io.stackctl.spec.SlotVolumeNames;
 import io.stackctl.spec.project.SourceLabel;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -27,6 +29,9 @@ public final class VolumeRemoval {
     private final List<Entry> entries = new ArrayList<>();
     private final List<String> keptBinds = new ArrayList<>();
 
+    /** The services whose nodes name and delete anonymous volumes while their tasks are removed. */
+    private final List<String> plainServices = new ArrayList<>();
+
     private record Entry(String volume, String stack, VolumeState.Copy copy, String description) {}
 
     VolumeRemoval(CommandContext context, ClusterClient client) {
@@ -44,12 +49,17 @@ public final class VolumeRemoval {
         var listed = client.volumes().list(List.of(), true);
         VolumeCopies.printWarnings(context, listed);
         var stackServices = new ArrayList<String>();
+        var plainServices = new ArrayList<String>();
         for (var service : client.services(Optional.empty(), List.of()).services()) {
             if (stacks.contains(service.spec().labels().getOrDefault(Namespace.LABEL, ""))) {
                 stackServices.add(service.name());
+                if (AnonymousVolumes.isInPlainStack(service.spec())) {
+                    plainServices.add(service.name());
+                }
             }
         }
         var removal = new VolumeRemoval(context, client);
+        removal.plainServices.addAll(plainServices);
         for (var volume : listed.volumes()) {
             if (!stacks.contains(volume.stack())) {
                 continue;
@@ -136,7 +146,8 @@ public final class VolumeRemoval {
     }
 
     /** Deletes the copies as the last part of removing their stacks. */
-    public void runAfterStackRemoval() throws CommandException, InterruptedException {
+    public void runAfterStackRemoval() throws CommandException, ClusterException, InterruptedException {
+        addVolumesOfEndedTasks();
         var errors = new ArrayList<String>();
         for (var entry : entries) {
             var place =
@@ -145,6 +156,29 @@ public final class VolumeRemoval {
             remove(entry).ifPresent(errors::add);
         }
         failOnErrors(errors);
+    }
+
+    /** A volume that the engine named is not listed while its task runs. Its data gets a name when the task ends. */
+    private void addVolumesOfEndedTasks() throws ClusterException, InterruptedException {
+        if (plainServices.isEmpty()) {
+            return;
+        }
+        for (var volume : client.volumes().list(List.of(), false).volumes()) {
+            if (isAnonymous(volume.name(), volume.stack()) && volume.services().isEmpty()) {
+                add(
+                        volume,
+                        volume.copies().stream()
+                                .filter(copy -> entries.stream()
+                                        .noneMatch(entry -> entry.volume().equals(volume.name())
+                                                && entry.copy().nodeId().equals(copy.nodeId())))
+                                .toList());
+            }
+        }
+    }
+
+    private boolean isAnonymous(String volume, String stack) {
+        return volume.startsWith(stack + "_")
+                && plainServices.stream().anyMatch(service -> SlotVolumeNames.belongsTo(service, volume));
     }
 
     /** Deletes the copies, prints the name of each volume that had no error, and fails with all errors. */
@@ -173,6 +207,10 @@ public final class VolumeRemoval {
             client.volumes().remove(entry.volume(), entry.copy().nodeId());
             return Optional.empty();
         } catch (ClusterException failure) {
+            // A node deletes an unwritten anonymous volume together with its container.
+            if (failure.reason() == ClusterException.Reason.NOT_FOUND && isAnonymous(entry.volume(), entry.stack())) {
+                return Optional.empty();
+            }
             return Optional.of(
                     "cannot remove " + entry.volume() + " on " + entry.copy().hostname() + ": " + failure.getMessage());
         }

@@ -1,0 +1,155 @@
+package io.stackctl.node.agent.task;
+
+import io.stackctl.cluster.Slot;
+import io.stackctl.node.agent.volume.VolumeDirectory;
+import io.stackctl.node.docker.ContainerState;
+import io.stackctl.node.docker.EngineVolumes.Volume;
+import io.stackctl.node.docker.Labels;
+import io.stackctl.node.docker.RuntimeFailure;
+import io.stackctl.spec.AnonymousVolumes;
+import io.stackctl.spec.MountSpec;
+import io.stackctl.spec.SlotVolumeNames;
+import io.stackctl.spec.project.Colocation;
+import io.stackctl.storage.WrittenStorage;
+import io.stackctl.view.TaskAssignment;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Finds the anonymous volumes and host directories in which a plain stack's task has data. Used by one runner thread. */
+final class WrittenStorageWatch {
+    /** Short, because a drain that comes sooner does not know of the data. A check only lists an empty directory. */
+    static final Duration INTERVAL = Duration.ofMillis(500);
+
+    private static final Logger LOG = LoggerFactory.getLogger(WrittenStorageWatch.class);
+
+    /** The file systems that other nodes can mount too. */
+    private static final Pattern SHARED =
+            Pattern.compile("nfs.*|cifs|smb.*|ceph|.*gluster.*|lustre|gfs2|ocfs2|gpfs|beegfs|9p|virtiofs|fuse(\\..*)?");
+
+    private record Candidate(String path, String storage, VolumeDirectory files) {}
+
+    private final TaskRunnerContext context;
+    private final List<Candidate> empty = new ArrayList<>();
+    private final SortedMap<String, String> written = new TreeMap<>();
+    private Optional<ContainerState> container = Optional.empty();
+
+    WrittenStorageWatch(TaskRunnerContext context) {
+        this.context = context;
+    }
+
+    /** The volume or host directory by path. */
+    SortedMap<String, String> written() {
+        return written;
+    }
+
+    boolean isWatching() {
+        return !empty.isEmpty();
+    }
+
+    /** Begins to watch the task's container, once it has run. Later calls do nothing. */
+    void begin(TaskAssignment task, ContainerState started) throws RuntimeFailure {
+        Optional<SlotVolumes> slot = container.isPresent() ? Optional.empty() : SlotVolumes.of(context, task);
+        if (slot.isEmpty()) {
+            return;
+        }
+        empty.clear();
+        for (var mount : started.anonymousVolumes().entrySet()) {
+            String name = mount.getValue();
+            Optional<Volume> volume = slot.get().engine().find(name).filter(Volume::onNodeDisk);
+            boolean unnamed = AnonymousVolumes.isEngineName(name);
+            if (volume.isEmpty()
+                    || SlotVolumeNames.isRenewed(name)
+                    || (unnamed && slot.get().isRenewed(started.image(), mount.getKey()))) {
+                continue;
+            }
+            SlotVolumes.directory(volume.get())
+                    .ifPresentOrElse(
+                            files -> empty.add(new Candidate(mount.getKey(), name, files)),
+                            () -> written.put(mount.getKey(), name));
+        }
+        if (task.slot() instanceof Slot.Replica) {
+            task.spec()
+                    .container()
+                    .mounts()
+                    .forEach(mount -> hostDirectory(task, mount).ifPresent(empty::add));
+        }
+        container = Optional.of(started);
+    }
+
+    /** Empty for single files such as sockets, for settings and logs, and for storage that other nodes have too. */
+    private static Optional<Candidate> hostDirectory(TaskAssignment task, MountSpec mount) {
+        String path = AnonymousVolumes.normalizePath(mount.target());
+        Optional<String> source = Colocation.hostPath(mount)
+                .filter(directory -> mount instanceof MountSpec.Bind
+                        && WrittenStorage.of(task.spec(), mount, task.slot()).isPresent()
+                        && !AnonymousVolumes.isTemporary(directory)
+                        && !AnonymousVolumes.isTemporary(path));
+        try {
+            if (source.isPresent()) {
+                Path directory = VolumeDirectory.locate(source.get());
+                if (!SHARED.matcher(Files.getFileStore(directory).type()).matches()) {
+                    return Optional.of(new Candidate(path, source.get(), new VolumeDirectory(directory)));
+                }
+            }
+        } catch (IOException failure) {
+            LOG.debug("not watching {}: {}", source.orElseThrow(), failure.getMessage());
+        }
+        return Optional.empty();
+    }
+
+    /** Returns whether more data was found. */
+    boolean poll() {
+        return empty.removeIf(candidate -> {
+            try {
+                if (!candidate.files().hasEntry(entry -> entry.isRegularFile())) {
+                    return false;
+                }
+                written.put(candidate.path(), candidate.storage());
+                return true;
+            } catch (IOException _) {
+                return false; // The task has deleted a directory just now.
+            }
+        });
+    }
+
+    /** Takes a last look, and gives the data a lasting name. If that fails, the next start or the removal does it. */
+    void end(TaskAssignment task) {
+        poll();
+        empty.clear();
+        Map<String, String> volumes = container
+                .<Map<String, String>>map(ContainerState::anonymousVolumes)
+                .orElse(Map.of());
+        Optional<SlotVolumes> slot = SlotVolumes.of(context, task);
+        if (slot.isEmpty()) {
+            return;
+        }
+        try {
+            for (var mount : volumes.entrySet()) {
+                if (SlotVolumeNames.isRenewed(mount.getValue())
+                        && slot.get()
+                                .engine()
+                                .find(mount.getValue())
+                                .filter(RenewedVolumes::isWritten)
+                                .isPresent()) {
+                    written.put(mount.getKey(), mount.getValue());
+                }
+            }
+            if (volumes.values().stream().anyMatch(AnonymousVolumes::isEngineName)) {
+                written.putAll(slot.get().settle(Optional.of(task)));
+            }
+        } catch (RuntimeFailure failure) {
+            LOG.warn("cannot check the anonymous volumes of {} yet: {}", Labels.containerName(task), failure.text());
+        }
+    }
+}

@@ -1,0 +1,230 @@
+package io.stackctl.plan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stackctl.cluster.Change;
+import io.stackctl.cluster.Node;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.Serving;
+import io.stackctl.cluster.Status;
+import io.stackctl.cluster.Task;
+import io.stackctl.cluster.format.Feature;
+import io.stackctl.reconcile.Observed;
+import io.stackctl.reconcile.Reconciler;
+import io.stackctl.spec.AnonymousVolumes;
+import io.stackctl.spec.Immutable;
+import io.stackctl.spec.Mode;
+import io.stackctl.spec.MountSpec;
+import io.stackctl.spec.Namespace;
+import io.stackctl.spec.Rollout;
+import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.StackSpec;
+import io.stackctl.volume.VolumeMount;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What the managers do with the data that nodes report for a plain stack. */
+class PlainStackDataTest {
+    private static final String DATA = "demo_db.1.data";
+    private static final String RENEWED = "demo_db.1-r0123456789ab.data";
+    private static final String ENGINE_NAME = "ab".repeat(32);
+    private static final NodeId HOME = new NodeId("node-a");
+
+    private final Deploys deploys = new Deploys("node-a", "node-b");
+    private int ids;
+
+    @BeforeEach
+    void useCurrentFormat() {
+        deploys.change(new Change.PutSettings(deploys.state()
+                .settings()
+                .withFormat(Feature.WRITTEN_STORAGE.format())
+                .waitingForVolumes(true)));
+    }
+
+    @Test
+    void recordingDataReplacesNoTaskAndTheNextDeployChangesNothing() {
+        run(db(1), DATA, true);
+
+        assertThat(tasks()).hasSize(1);
+        assertThat(deploys.state().volumes().get(DATA).orElseThrow().nodes()).containsExactly(HOME);
+        assertThat(deploys.accepted(stack(db(1)), Deploys.PLAIN).isEmpty()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {DATA, "abababababababababababababababababababababababababababababababab"})
+    void aStartFirstReleaseWaitsForTheWriterOnItsNode(String volume) {
+        run(startingFirst(db(1)), volume, true);
+        Task old = newest();
+
+        deploys.deploy(stack(startingFirst(db(2))));
+        tick();
+
+        assertThat(newest().after()).contains(old.id());
+        assertThat(newest().node()).contains(HOME);
+    }
+
+    @Test
+    void aStartFirstTaskIsWithdrawnIfTheOldTaskTurnsOutToHaveData() {
+        run(startingFirst(db(1)), DATA, false);
+        Task old = newest();
+        deploys.deploy(stack(startingFirst(db(2))));
+        tick();
+        Task overlapping = newest();
+        assertThat(overlapping.after()).isEmpty();
+
+        report(old, DATA, true);
+
+        assertThat(deploys.state().tasks().get(overlapping.key()).filter(Task::shouldRun))
+                .isEmpty();
+        assertThat(newest().id()).isNotEqualTo(overlapping.id());
+    }
+
+    @Test
+    void aDrainLeavesATaskWithItsData() {
+        run(db(1), DATA, true);
+        assertThat(nodeAfterDrain()).isEmpty();
+    }
+
+    @Test
+    void aDrainLeavesATaskOfAnEarlierVersionWithItsData() {
+        run(db(1), ENGINE_NAME, true);
+        assertThat(nodeAfterDrain()).isEmpty();
+    }
+
+    @Test
+    void anEmptyVolumePinsNothing() {
+        run(db(1), DATA, false);
+        assertThat(deploys.state().volumes()).isEmpty();
+        assertThat(nodeAfterDrain()).contains(new NodeId("node-b"));
+    }
+
+    @Test
+    void aVolumeThatReleasesRenewPinsNothing() {
+        run(db(1), RENEWED, true);
+        assertThat(nodeAfterDrain()).contains(new NodeId("node-b"));
+    }
+
+    @Test
+    void oneLabelMakesACacheMovable() {
+        run(db(1), DATA, true);
+        deploys.deploy(stack(disposable(db(1))));
+        assertThat(nodeAfterDrain()).contains(new NodeId("node-b"));
+    }
+
+    @Test
+    void aRenewalStartsTheNextGeneration() {
+        run(db(1), DATA, true);
+        ServiceSpec before = spec();
+
+        deploys.deploy(
+                stack(db(1)),
+                new DeployOptions(false, false, Optional.empty(), Optional.empty(), 10, Optional.empty(), true));
+
+        assertThat(spec().keepsTasksOf(before)).isFalse();
+        assertThat(AnonymousVolumes.generationInNames(spec())).isEqualTo(2);
+        assertThat(AnonymousVolumes.dataPaths(spec())).isEmpty();
+    }
+
+    @Test
+    void aProjectContinuesWithTheSameVolume() {
+        run(db(1), DATA, true);
+
+        deploys.deploy(stack(AnonymousVolumes.withGeneration(db(1), AnonymousVolumes.FIRST_GENERATION, List.of())));
+
+        assertThat(VolumeMount.of(spec())).extracting(VolumeMount::name).containsExactly(DATA);
+    }
+
+    @Test
+    void aDrainLeavesATaskWithItsHostDirectory() {
+        ServiceSpec db = Specs.mounts(db(1), new MountSpec.Bind("/srv/db", "/data", false, Optional.empty(), false));
+        run(db, "/srv/db", true);
+        assertThat(nodeAfterDrain()).isEmpty();
+    }
+
+    @Test
+    void theLabelAlsoLetsATaskLeaveItsHostDirectory() {
+        ServiceSpec db = Specs.mounts(db(1), new MountSpec.Bind("/srv/db", "/data", false, Optional.empty(), false));
+        run(db, "/srv/db", true);
+        deploys.deploy(stack(disposable(db)));
+        assertThat(nodeAfterDrain()).contains(new NodeId("node-b"));
+    }
+
+    private static ServiceSpec db(int release) {
+        var spec = Specs.service("demo_db")
+                .withMode(new Mode.Replicated(1))
+                .withLabels(Immutable.sorted(Map.of(Namespace.LABEL, "demo")));
+        return spec.withContainer(spec.container().withImage("db:" + release));
+    }
+
+    private static ServiceSpec startingFirst(ServiceSpec spec) {
+        return spec.withUpdate(spec.update().withOrder(Rollout.Order.START_FIRST));
+    }
+
+    private static ServiceSpec disposable(ServiceSpec spec) {
+        var labels = new TreeMap<>(spec.labels());
+        labels.put(MountSpec.Volume.DISPOSABLE_LABEL, "true");
+        return spec.withLabels(labels);
+    }
+
+    private static StackSpec stack(ServiceSpec service) {
+        return Specs.stack("demo", service);
+    }
+
+    private void run(ServiceSpec spec, String storage, boolean written) {
+        deploys.deploy(stack(spec));
+        deploys.settle();
+        report(newest(), storage, written);
+    }
+
+    private void report(Task task, String storage, boolean written) {
+        Task current = deploys.state().tasks().get(task.key()).orElseThrow();
+        var byPath = Immutable.sorted(Map.of("/data", storage));
+        Status status =
+                storage.startsWith("/") ? current.status() : current.status().withAnonymousVolumes(byPath);
+        deploys.change(new Change.PutTask(current.reporting(written ? status.withWrittenStorage(byPath) : status)));
+        tick();
+    }
+
+    /** The node of the replacement; empty if it waits. */
+    private Optional<NodeId> nodeAfterDrain() {
+        // A task that does not serve is replaced without waiting for its turn.
+        Task old = newest().serving(Serving.PENDING);
+        deploys.change(new Change.PutTask(old));
+        deploys.change(new Change.PutNode(
+                deploys.state().nodes().get(HOME).orElseThrow().with(Node.Availability.DRAIN, Deploys.NOW)));
+        tick();
+        assertThat(newest().id()).isNotEqualTo(old.id());
+        return newest().node();
+    }
+
+    private void tick() {
+        for (int round = 0; round < 3; round++) {
+            var observed = new Observed(Deploys.NOW, Deploys.NOW, Immutable.emptyMap());
+            deploys.apply(Reconciler.tick(deploys.state(), observed, () -> "tick" + ++ids)
+                    .changes());
+        }
+    }
+
+    private List<Task> tasks() {
+        return deploys.state()
+                .tasks()
+                .values()
+                .sorted(Comparator.comparing(Task::creationOrder))
+                .toList();
+    }
+
+    private Task newest() {
+        return tasks().getLast();
+    }
+
+    private ServiceSpec spec() {
+        return deploys.state().spec(deploys.state().services().iterator().next());
+    }
+}
