@@ -4,6 +4,7 @@ import io.grpc.Context;
 import io.grpc.StatusException;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Grant;
+import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.node.control.api.DiscoveredVolumes;
 import io.stackctl.node.control.api.VolumeSurvey;
@@ -42,10 +43,14 @@ public final class VolumeDiscovery implements VolumeSurvey {
     public DiscoveredVolumes find(List<ServiceSpec> services) throws StatusException, InterruptedException {
         var deadline = Deadline.after(VolumeLimits.DISCOVERY_WAIT);
         while (true) {
+            boolean wereConnected = allConnectedOrDown();
+            var queryDeadline = Deadline.after(VolumeLimits.DISCOVERY_TIMEOUT);
             var found = search(services);
             var unsearched = VolumeAdoption.of(publisher.state(), found.services(), found.survey())
                     .unsearched();
-            if (unsearched.isEmpty()) {
+            // A node that refused the query in time, as one without an engine does, has responded.
+            boolean allResponded = wereConnected && allConnectedOrDown() && !queryDeadline.hasExpired();
+            if (unsearched.isEmpty() || allResponded) {
                 return found;
             }
             if (deadline.hasExpired()) {
@@ -57,6 +62,14 @@ public final class VolumeDiscovery implements VolumeSurvey {
                 throw ClientProgress.disconnected();
             }
         }
+    }
+
+    private boolean allConnectedOrDown() {
+        return publisher
+                .state()
+                .nodes()
+                .values()
+                .allMatch(node -> node.status().state() == Node.State.DOWN || nodes.isConnected(node.id()));
     }
 
     private DiscoveredVolumes search(List<ServiceSpec> services) {
