@@ -36,7 +36,7 @@ final class ProjectDefaults {
     /**
      * Defaults the restart condition to {@code none}, because Compose does not restart a container unless the file sets
      * a restart policy. Jobs and scheduled services keep their own defaults. So does an exported project, which has the
-     * lifecycle label and omits the default policy of a stack. A label records that the key is missing, because a drain then moves a server.
+     * lifecycle label and omits the default policy of a stack. A label records that the key is missing, because a server then outlasts a drain or a reboot.
      */
     private static Yaml.Mapping restart(Yaml.Key name, Yaml.Mapping service) {
         ValueReader reader = ValueReader.of(service);

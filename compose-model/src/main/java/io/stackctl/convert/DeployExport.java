@@ -38,7 +38,7 @@ final class DeployExport {
         export.rollout("rollback_config", spec.rollback());
         export.resources(spec.resources());
         spec.container().access().deviceRequests().forEach(export::device);
-        export.restart(spec.restart());
+        export.restart(spec.restart(), spec.schedule().isPresent() ? Defaults.SCHEDULED_RESTART : Defaults.RESTART);
         export.placement(spec.placement());
         return export.body;
     }
@@ -119,8 +119,8 @@ final class DeployExport {
         }
     }
 
-    private void restart(Restart restart) {
-        if (restart.equals(Defaults.RESTART)) {
+    private void restart(Restart restart, Restart implied) {
+        if (restart.equals(implied)) {
             return;
         }
         var policy = body.putObject("restart_policy");

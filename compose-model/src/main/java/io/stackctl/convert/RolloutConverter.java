@@ -58,7 +58,7 @@ final class RolloutConverter {
     }
 
     /** Uses {@code deploy.restart_policy}, then the legacy {@code restart}, then the default. */
-    static Restart restart(Service service) {
+    static Restart restart(Service service, boolean scheduled) {
         return service.deploy()
                 .restartPolicy()
                 .map(RolloutConverter::restart)
@@ -66,7 +66,7 @@ final class RolloutConverter {
                         .map(Located::value)
                         .flatMap(LegacyRestart::parse)
                         .map(RolloutConverter::restart)
-                        .orElse(Defaults.RESTART));
+                        .orElse(scheduled ? Defaults.SCHEDULED_RESTART : Defaults.RESTART));
     }
 
     private static Restart restart(Deploy.RestartPolicy policy) {

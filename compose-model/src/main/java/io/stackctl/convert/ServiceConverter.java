@@ -66,7 +66,9 @@ final class ServiceConverter {
                 containers.convert(service),
                 mode(deploy),
                 new Resources(limit(deploy.limits()), reservation(deploy.reservations())),
-                RolloutConverter.restart(service),
+                RolloutConverter.restart(
+                        service,
+                        reading != Reading.DOCKER_STACK && service.schedule().isPresent()),
                 RolloutConverter.update(deploy),
                 RolloutConverter.rollback(deploy, reading),
                 placement(deploy.placement(), service.access()),

@@ -3,6 +3,7 @@ package io.stackctl.compose;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.convert.StackConverter;
+import io.stackctl.spec.Restart;
 import io.stackctl.spec.Schedule;
 import io.stackctl.spec.Schedule.Overlap;
 import io.stackctl.spec.ServiceSpec;
@@ -18,7 +19,7 @@ class ScheduleTest {
               whole:
                 image: backup
                 x-schedule: {cron: "*/5 * * * *", timezone: Europe/Berlin, overlap: allow, keep: 7}
-                deploy: {mode: replicated-job}
+                deploy: {mode: replicated-job, restart_policy: {max_attempts: 2}}
             """;
 
     @Test
@@ -33,7 +34,21 @@ class ScheduleTest {
         assertThat(schedule(Reading.DOCKER_STACK, "whole")).isEmpty();
     }
 
+    @Test
+    void aFailedRunIsRetriedOnlyIfTheFileAsks() {
+        assertThat(spec(Reading.STACKCTL, "short").orElseThrow().restart().condition())
+                .isEqualTo(Restart.Condition.NONE);
+        assertThat(spec(Reading.STACKCTL, "whole").orElseThrow().restart().condition())
+                .isEqualTo(Restart.Condition.ANY);
+        assertThat(spec(Reading.DOCKER_STACK, "short").orElseThrow().restart().condition())
+                .isEqualTo(Restart.Condition.ANY);
+    }
+
     private static Optional<Schedule> schedule(Reading reading, String service) {
+        return spec(reading, service).flatMap(ServiceSpec::schedule);
+    }
+
+    private static Optional<ServiceSpec> spec(Reading reading, String service) {
         Files files = MemoryFiles.of(Map.of("compose.yaml", FILE));
         var loaded = ComposeLoader.load(List.of("compose.yaml"), Environment.empty(), files, reading);
         return StackConverter.convert("demo", loaded.file().orElseThrow(), files, reading)
@@ -42,7 +57,6 @@ class ScheduleTest {
                 .services()
                 .stream()
                 .filter(spec -> spec.name().equals("demo_" + service))
-                .findFirst()
-                .flatMap(ServiceSpec::schedule);
+                .findFirst();
     }
 }

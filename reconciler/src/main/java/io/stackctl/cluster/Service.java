@@ -22,12 +22,13 @@ import java.util.TreeMap;
  * @param removing whether its tasks are being removed; the service is deleted with the last task
  * @param addresses its virtual IP on each network; none for {@code dnsrr}, or on a network with no free address
  * @param transit the port numbers that nodes use to forward traffic for its published ports to each other
- * @param stopped whether the user has stopped the service; the spec keeps the replica count
+ * @param stopped whether the service is stopped; the spec keeps the replica count
  * @param canary how many slots the update may change before the user promotes it; empty if there is no limit or the
  *     rollout has ended
  * @param preDeploy whether it runs a pre-deploy command; such a service belongs to no revision and is kept for its logs
  *     until the next deploy
  * @param due the next scheduled run; empty without a schedule
+ * @param stopCause has no meaning unless the service is stopped
  */
 public record Service(
         ServiceId id,
@@ -45,11 +46,13 @@ public record Service(
         boolean stopped,
         Optional<Integer> canary,
         boolean preDeploy,
-        Optional<Due> due) {
+        Optional<Due> due,
+        StopCause stopCause) {
     public Service {
         ports = List.copyOf(ports);
         addresses = Immutable.sorted((Map<NetworkId, Ipv4Address>) addresses);
         transit = List.copyOf(transit);
+        stopCause = stopped ? stopCause : StopCause.BY_USER;
         canary = progress instanceof Progress.Settled || progress instanceof Progress.RolledBack
                 ? Optional.empty()
                 : canary;
@@ -85,7 +88,8 @@ public record Service(
                 false,
                 Optional.empty(),
                 false,
-                Optional.empty());
+                Optional.empty(),
+                StopCause.BY_USER);
     }
 
     /** Creates a service that has no virtual IPs yet. */
@@ -189,7 +193,16 @@ public record Service(
                 .progress(newProgress)
                 .updatedAt(at)
                 .stopped(true)
+                .stopCause(StopCause.BY_USER)
                 .build();
+    }
+
+    public Service withStopCause(StopCause cause) {
+        return ServiceCopy.of(this).stopCause(cause).build();
+    }
+
+    public boolean isStoppedByUser() {
+        return stopped && stopCause instanceof StopCause.ByUser;
     }
 
     /** Starts the service again if it was stopped. */

@@ -49,7 +49,11 @@ public record StackRevision(
      * How the services are updated after the pre-deploy commands. {@code canary} is the canary size; empty to update
      * all tasks.
      */
-    public record Rest(Optional<CanarySize> canary) {}
+    public record Rest(Optional<CanarySize> canary, List<String> leftSchedules) {
+        public Rest {
+            leftSchedules = List.copyOf(leftSchedules);
+        }
+    }
 
     /** The outcome of a revision's rollout, or ROLLING while it is in progress. */
     public enum Result {

@@ -31,6 +31,7 @@ final class ChangeWarnings {
                         || !(loss instanceof SettingLoss.Variables || loss instanceof SettingLoss.MountedFile))
                 .forEach(loss -> warnings.add(loss.message()));
         RestoredSecrets.note(draft).ifPresent(warnings::add);
+        warnings.addAll(StoppedServices.warnings(draft));
         warnings.addAll(StandbyWarnings.of(draft, after));
         warnings.addAll(StandbyRemovals.warnings(draft.state(), draft.changes));
         warnings.addAll(BackupRemovals.warnings(draft.state(), draft.changes));

@@ -21,6 +21,7 @@ import java.util.Optional;
  * @param timeout how long the tasks of a project have to become healthy; empty for each service's progress deadline
  * @param accepted the tokens of the hazards that the client accepts
  * @param inputs the files and variables that the client read
+ * @param start the full names of the services that start even if a user has stopped them
  */
 public record DeployOptions(
         boolean prune,
@@ -32,7 +33,8 @@ public record DeployOptions(
         boolean renewAnonymousVolumes,
         Optional<Duration> timeout,
         List<String> accepted,
-        ReportedInputs inputs) {
+        ReportedInputs inputs,
+        List<String> start) {
     /**
      * In place of a plan's ID, accepts any plan without a {@link DataLoss} or a {@link SettingLoss}. A manager that does
      * not know this value refuses every plan as stale, so it never applies a loss either.
@@ -42,6 +44,7 @@ public record DeployOptions(
     public DeployOptions {
         keep = Math.clamp(keep, 0, Limits.STACK_REVISIONS_MOST);
         accepted = List.copyOf(accepted);
+        start = List.copyOf(start);
     }
 
     /** Creates options without a timeout. */
@@ -63,7 +66,8 @@ public record DeployOptions(
                 renewAnonymousVolumes,
                 Optional.empty(),
                 List.of(),
-                ReportedInputs.NONE);
+                ReportedInputs.NONE,
+                List.of());
     }
 
     /** Creates options that do not recreate anonymous volumes. */

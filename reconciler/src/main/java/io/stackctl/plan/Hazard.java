@@ -19,6 +19,7 @@ public record Hazard(Kind kind, String subject, String harm, List<String> remedi
         DETACH,
         SPLIT,
         DOWNTIME,
+        STOPPED,
         TAKEOVER,
         EXPOSE,
         SECRET,

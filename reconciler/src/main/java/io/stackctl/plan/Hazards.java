@@ -27,6 +27,7 @@ final class Hazards {
         hazards.addAll(OverlapHazards.of(draft));
         hazards.addAll(PlainTextHazards.ofNewNetworks(draft.state(), draft.changes, after));
         hazards.addAll(FirewallHazards.of(draft));
+        hazards.addAll(StoppedServices.hazards(draft));
         hazards.addAll(RepositoryTakeovers.hazards(draft));
         if (!goesBack) {
             hazards.addAll(InputHazards.of(draft));

@@ -53,7 +53,9 @@ final class PreDeploys {
     Optional<StackRevision.Rest> deferredUpdate() {
         return servicesWithCommands.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new StackRevision.Rest(draft.options().canary()));
+                : Optional.of(new StackRevision.Rest(
+                        draft.options().canary(),
+                        LeftSchedules.of(draft).stream().map(Service::name).toList()));
     }
 
     /** Returns all changes of the deploy's transaction. Adds a refusal to the draft for a job that cannot be placed. */
@@ -67,7 +69,13 @@ final class PreDeploys {
                 .filter(change -> servicesWithCommands.isEmpty() || !(change instanceof Change.PutService))
                 .forEach(changes::add);
         changes.add(new Change.PutStack(revised));
-        if (!servicesWithCommands.isEmpty()) {
+        if (servicesWithCommands.isEmpty()) {
+            long revision = revised.current().orElseThrow().number();
+            LeftSchedules.of(draft)
+                    .forEach(live -> changes.add(
+                            LeftSchedules.stop(live, revision, draft.context().now())));
+        } else {
+            changes.addAll(StoppedServices.deferStarts(draft));
             changes.addAll(jobs(Release.of(draft.state().with(changes), revised).orElseThrow()));
         }
         return changes;

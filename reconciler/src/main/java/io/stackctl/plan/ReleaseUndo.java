@@ -47,7 +47,7 @@ public final class ReleaseUndo {
         this.requested = rollbackCause.isRequested();
     }
 
-    /** Plans the undo for {@code abort} or {@code rollback}. Unlike an automatic undo, it also starts stopped services. */
+    /** Plans the undo for {@code abort} or {@code rollback}. Unlike an automatic undo, it starts a wholly stopped stack. */
     static Planned requested(
             RevisionPlanner planner, Release release, RolloutCause rollbackCause, boolean keepsUpdates) {
         return new ReleaseUndo(planner, release, rollbackCause, keepsUpdates).plan();

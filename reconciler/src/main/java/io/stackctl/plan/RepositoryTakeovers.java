@@ -55,6 +55,17 @@ final class RepositoryTakeovers {
                 .toList();
     }
 
+    /** Whether the service was deployed by a repository that this deploy is not known to come from. */
+    static boolean belongsToAnother(PlanDraft draft, Service live) {
+        var takeovers = new RepositoryTakeovers(draft);
+        // A deploy without a remote may come from any of the stack's repositories, so its services decide.
+        return takeovers
+                .others()
+                .anyMatch(other -> other.services().contains(live.name())
+                        && (!takeovers.checkout.remotes().isEmpty()
+                                || other.services().stream().noneMatch(takeovers.inFile::contains)));
+    }
+
     /** Appends the change that records the deploy's repository, unless that is unknown or recorded already. */
     static List<Change> recordedIn(List<Change> changes, PlanDraft draft) {
         if (draft.context().checkout().remotes().isEmpty()

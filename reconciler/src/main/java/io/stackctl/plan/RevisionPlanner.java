@@ -14,6 +14,7 @@ import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
+import io.stackctl.cluster.StopCause;
 import io.stackctl.cluster.reason.RevisionOrigin;
 import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.release.Release;
@@ -68,7 +69,8 @@ final class RevisionPlanner {
     }
 
     /** Rolls the service back to a stored spec, or to a new version if the result differs from the stored spec. */
-    void rollBack(Service live, SpecKey key, ServiceSpec wanted, RolloutCause cause, boolean start) {
+    void rollBack(Service live, SpecKey key, ServiceSpec wanted, RolloutCause cause, boolean requested) {
+        boolean start = starts(live, cause, requested);
         var spec = keepDrivers(withSecrets(wanted));
         var running = state.spec(live);
         boolean stored = key.service().equals(live.id()) && state.spec(key).equals(spec);
@@ -77,7 +79,7 @@ final class RevisionPlanner {
         Service planned = start ? rolledBack.started(rolledBack.progress(), now) : rolledBack;
         draft.put(PlannedService.changed(state, live, planned, spec));
         draft.steps.add(
-                start && live.stopped()
+                start
                         ? ServiceStartStep.step(state, planned, running, spec)
                         : ServiceStartStep.changeStep(
                                 state, planned, running, spec, EndedSlots.count(state, live, spec, now)));
@@ -105,9 +107,19 @@ final class RevisionPlanner {
         return spec;
     }
 
-    /** Leaves the spec unchanged. If {@code start} is set, starts a stopped service. */
-    void keep(Service live, RolloutCause cause, boolean start) {
-        if (start && live.stopped()) {
+    /** Whether the rollback starts a stopped service. One that a user has {@code requested} does so where a deploy would. */
+    private boolean starts(Service live, RolloutCause cause, boolean requested) {
+        if (live.stopCause() instanceof StopCause.LeftFile) {
+            return LeftSchedules.returnsWith(live, cause);
+        }
+        return requested
+                && live.stopped()
+                && (!StoppedServices.isHeld(state, live) || StoppedServices.isWhollyStopped(state, draft.stackId()));
+    }
+
+    /** Leaves the spec unchanged, but may start a stopped service. */
+    void keep(Service live, RolloutCause cause, boolean requested) {
+        if (starts(live, cause, requested)) {
             var spec = state.spec(live);
             Service planned = live.started(rollbackProgress(spec, cause), now);
             draft.put(PlannedService.changed(state, live, planned, spec));

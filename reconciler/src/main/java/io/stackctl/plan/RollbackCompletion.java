@@ -36,9 +36,9 @@ final class RollbackCompletion {
         for (Service live : release.services().toList()) {
             if (needsRollout(release, live, now)) {
                 SpecKey key = Rollbacks.beforeUnfinishedUpdate(release, live).orElse(live.spec());
-                planner.rollBack(live, key, release.cluster().spec(key), cause, /* start= */ true);
+                planner.rollBack(live, key, release.cluster().spec(key), cause, /* requested= */ true);
             } else {
-                planner.keep(live, cause, /* start= */ false);
+                planner.keep(live, cause, /* requested= */ false);
             }
             // The manual changes that stay remain drift.
             planner.draft.services.put(

@@ -90,7 +90,8 @@ public final class ServiceOperations {
         return operation == Operation.STOP || operation == Operation.PAUSE;
     }
 
-    static Service stopped(Service live, Instant now) {
+    /** Stops the service as {@code stop} does, which also pauses its rollout. */
+    public static Service stopped(Service live, Instant now) {
         return live.stopped(paused(live.progress(), Operation.STOP, now), now);
     }
 
@@ -107,7 +108,7 @@ public final class ServiceOperations {
 
     private static Service apply(ClusterState state, Service live, Operation operation, Instant now) {
         return switch (operation) {
-            case STOP -> live.stopped() ? live : stopped(live, now);
+            case STOP -> live.isStoppedByUser() ? live : stopped(live, now);
             case START -> started(state, live, now);
             case PAUSE -> live.with(paused(live.progress(), Operation.PAUSE, now));
             case RESUME -> live.stopped() || Claims.isFinishedJob(live) ? live : live.with(resumed(state, live, now));
@@ -127,7 +128,9 @@ public final class ServiceOperations {
                 && ProjectLifecycle.applies(spec)
                 && (live.stopped() || EndedSlots.count(state, live, spec, now) > 0)) {
             var born = new Birth(state.revision().next(), 0);
-            return live.started(new ServiceTransition(state, false, Optional.empty(), now, born).newRollout(spec), now);
+            return live.started(
+                    new ServiceTransition(state, false, Optional.empty(), now, born, new TreeSet<>()).newRollout(spec),
+                    now);
         }
         return live.stopped() ? live.started(resumed(state, live, now), now) : live;
     }

@@ -122,6 +122,10 @@ final class ServicePlanner {
         if (transition.startsStoppedService(live)) {
             return ServiceStartStep.step(draft.state(), updated, running, wanted);
         }
+        if (live.stopped() && draft.isStackPlan()) {
+            return new PlanStep.Change(
+                    Subject.of(updated), SpecDiff.between(running, wanted).fields(), Effect.IN_PLACE);
+        }
         return ServiceStartStep.changeStep(
                 draft.state(), updated, running, wanted, transition.endedTasks(live, wanted));
     }

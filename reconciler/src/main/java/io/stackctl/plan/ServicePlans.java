@@ -18,6 +18,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
 
 /**
  * Plans changes to individual services. For a service of a stack, such a change is drift that the next deploy reverts.
@@ -101,6 +102,9 @@ public final class ServicePlans {
                 partOfDeploy
                         ? OverriddenChanges.warnings(draft)
                         : warning(before, accepted).stream().toList());
+        if (partOfDeploy && accepted.service().stopped()) {
+            warnings.add(StoppedServices.warning(accepted.service()));
+        }
         dataLoss(before, accepted).forEach(loss -> warnings.add(loss.report()));
         if (draft.planned.getFirst().rollsBack()) {
             warnings.addAll(VirtualIpWarnings.notRestored(draft));
@@ -110,9 +114,18 @@ public final class ServicePlans {
     }
 
     /** The hazards of a service's creation or update. */
-    public static List<Hazard> hazards(ClusterState before, ServiceSpec requested, Outcome.Accepted accepted) {
+    public static List<Hazard> hazards(
+            ClusterState before, ServiceSpec requested, Outcome.Accepted accepted, boolean partOfDeploy) {
         ClusterState after = before.with(accepted.changes());
-        return Hazards.of(draftOf(before, after, requested, accepted), after);
+        PlanDraft draft = draftOf(before, after, requested, accepted);
+        var hazards = new ArrayList<>(Hazards.of(draft, after));
+        if (partOfDeploy
+                && accepted.service().stopped()
+                && draft.planned.getFirst().changesVersion()) {
+            StoppedServices.stepwiseHazard(before, accepted.service(), requested)
+                    .ifPresent(hazards::add);
+        }
+        return hazards;
     }
 
     /** The hazards of a service's rollback. */
@@ -186,9 +199,9 @@ public final class ServicePlans {
                 boolean startsNewSpec = stopped.stopped() && !service.version().equals(stopped.version());
                 if (startsNewSpec && service.progress() instanceof Progress.Settled) {
                     var rolloutStart = new Birth(state.revision().next(), 0);
-                    planned = service.with(
-                            new ServiceTransition(state, false, Optional.empty(), context.now(), rolloutStart)
-                                    .newRollout(spec));
+                    planned = service.with(new ServiceTransition(
+                                    state, false, Optional.empty(), context.now(), rolloutStart, new TreeSet<>())
+                            .newRollout(spec));
                     all.add(new Change.PutService(planned));
                 }
                 yield new Outcome.Accepted(planned, steps, all);

@@ -18,6 +18,7 @@ import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.project.ProjectLifecycle;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.SortedSet;
 
 /**
  * Computes the state of a service after a spec change.
@@ -25,16 +26,23 @@ import java.util.Optional;
  * @param stackDeploy true for a stack deploy, false for a change to a single service
  * @param canary the canary size of the deploy
  * @param rolloutStart the Raft log position at which the resulting rollouts begin
+ * @param requestedStarts the full names of the services that start even if a user has stopped them
  */
 record ServiceTransition(
-        ClusterState state, boolean stackDeploy, Optional<CanarySize> canary, Instant now, Birth rolloutStart) {
+        ClusterState state,
+        boolean stackDeploy,
+        Optional<CanarySize> canary,
+        Instant now,
+        Birth rolloutStart,
+        SortedSet<String> requestedStarts) {
     static ServiceTransition of(PlanDraft draft) {
         return new ServiceTransition(
                 draft.state(),
                 draft.isStackPlan(),
                 draft.options().canary(),
                 draft.context().now(),
-                new Birth(draft.state().revision().next(), 0));
+                new Birth(draft.state().revision().next(), 0),
+                StoppedServices.requested(draft));
     }
 
     Progress newRollout(ServiceSpec spec) {
@@ -42,12 +50,11 @@ record ServiceTransition(
                 Progress.Direction.FORWARD, now, rolloutStart, Optional.empty(), TaskCounts.wanted(state, spec));
     }
 
-    /**
-     * Whether this change starts a stopped service. A deploy does, because the compose files define what runs. A change
-     * to a single service leaves it stopped.
-     */
+    /** Whether this change starts a stopped service. A change to a single service never does. */
     boolean startsStoppedService(Service live) {
-        return live.stopped() && stackDeploy;
+        return live.stopped()
+                && stackDeploy
+                && (!StoppedServices.isHeld(state, live) || requestedStarts.contains(live.name()));
     }
 
     /** Starts the service with its current spec. The canary applies only if an update to that spec is unfinished. */

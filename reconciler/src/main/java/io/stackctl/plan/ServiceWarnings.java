@@ -25,7 +25,7 @@ final class ServiceWarnings {
         if (names.isEmpty()) {
             return List.of();
         }
-        return List.of("a crash or a reboot leaves " + VolumeWarnings.formatNames(names)
+        return List.of("a crash leaves " + VolumeWarnings.formatNames(names)
                 + " stopped; give each server process `restart: unless-stopped`");
     }
 

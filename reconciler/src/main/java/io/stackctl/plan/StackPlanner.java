@@ -145,7 +145,9 @@ public final class StackPlanner {
 
     /** Whether the deploy needs no new revision. */
     private static boolean changesNothing(PlanDraft draft, boolean applies) {
-        if (draft.stack().isEmpty() || !keepsEveryObject(draft)) {
+        if (draft.stack().isEmpty()
+                || !keepsEveryObject(draft)
+                || !LeftSchedules.of(draft).isEmpty()) {
             return false;
         }
         if (draft.revision().isEmpty()) {
@@ -233,6 +235,7 @@ public final class StackPlanner {
         var warnings = new ArrayList<>(NetworkPlanner.warnings(draft));
         warnings.addAll(NetworkPlanner.recurringWarnings(draft));
         warnings.addAll(OverriddenChanges.warnings(draft));
+        warnings.addAll(LeftSchedules.warnings(draft));
         warnings.addAll(ChangeWarnings.of(draft, after, draft.spec().services()));
         return warnings;
     }

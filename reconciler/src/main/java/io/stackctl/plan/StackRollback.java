@@ -299,7 +299,7 @@ public final class StackRollback {
                 if (ReleaseUndo.isPausedOrInCanary(sameSpec.live())) {
                     rollBack(planner, sameSpec.live(), sameSpec.key(), cause);
                 } else {
-                    planner.keep(sameSpec.live(), cause, /* start= */ true);
+                    planner.keep(sameSpec.live(), cause, /* requested= */ true);
                 }
             }
             case Restoration.Back(var name, var live, var key)
@@ -323,7 +323,7 @@ public final class StackRollback {
     }
 
     private static void rollBack(RevisionPlanner planner, Service live, SpecKey key, RolloutCause cause) {
-        planner.rollBack(live, key, planner.draft.state().spec(key), cause, /* start= */ true);
+        planner.rollBack(live, key, planner.draft.state().spec(key), cause, /* requested= */ true);
     }
 
     private static RolloutCause cause(StackRevision target) {

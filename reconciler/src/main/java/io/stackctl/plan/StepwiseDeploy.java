@@ -12,6 +12,7 @@ import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackId;
 import io.stackctl.cluster.StackRevision;
+import io.stackctl.cluster.StopCause;
 import io.stackctl.cluster.reason.RevisionOrigin;
 import io.stackctl.release.Release;
 import io.stackctl.spec.Namespace;
@@ -72,6 +73,7 @@ public final class StepwiseDeploy {
                 .or(() -> Owners.stack(before.with(changes), name))
                 .orElseGet(() -> new Stack(new StackId(context.ids().next()), name, List.of(), false));
         var deploy = new StepwiseDeploy(before, changes, stack, context);
+        deploy.changes.addAll(StoppedServices.deferStepwiseStarts(before, deploy.after, stack.id()));
         deploy.adopt();
         deploy.recordRevision(Call.CREATE_OR_UPDATE);
         return deploy.changes;
@@ -208,7 +210,8 @@ public final class StepwiseDeploy {
     private Set<String> servicesChangedByCall() {
         var changed = new TreeSet<String>();
         for (Change change : changes) {
-            if (change instanceof Change.PutService(Service service)) {
+            if (change instanceof Change.PutService(Service service)
+                    && !(service.stopCause() instanceof StopCause.AwaitsDeploy)) {
                 changed.add(shortName(service));
             }
         }

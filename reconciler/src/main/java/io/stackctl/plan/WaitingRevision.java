@@ -12,6 +12,7 @@ import io.stackctl.release.Release;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
 
 /**
  * Plans the second half of a deploy with pre-deploy commands: updates the services to the revision that was waiting for
@@ -40,7 +41,8 @@ public final class WaitingRevision {
                 true,
                 release.revision().rest().flatMap(StackRevision.Rest::canary).filter(_ -> allServices),
                 now,
-                rolloutStart);
+                rolloutStart,
+                new TreeSet<>());
     }
 
     /**
@@ -60,6 +62,12 @@ public final class WaitingRevision {
     public static Planned plan(Release release, Instant now, Birth rolloutStart) {
         var waiting = new WaitingRevision(release, true, now, rolloutStart);
         release.revision().services().values().forEach(waiting::apply);
+        List<String> left =
+                release.revision().rest().map(StackRevision.Rest::leftSchedules).orElse(List.of());
+        release.owned()
+                .filter(live -> left.contains(live.name()) && !live.stopped() && !live.removing())
+                .forEach(live -> waiting.planner.draft.changes.add(
+                        LeftSchedules.stop(live, release.revision().number(), now)));
         waiting.planner.draft.changes.add(new Change.PutStack(
                 Revisions.replaceCurrent(release.stack(), release.revision().withRest(Optional.empty()))));
         return waiting.checkedPlan();
@@ -79,10 +87,7 @@ public final class WaitingRevision {
         return waiting.planner.draft.changes.isEmpty() ? waiting.plan() : waiting.checkedPlan();
     }
 
-    /**
-     * Whether the service was stopped after the deploy began. A deploy starts services that were stopped earlier, but
-     * does not undo a later {@code stop}.
-     */
+    /** Whether the service was stopped after the deploy began. No deploy undoes such a {@code stop}. */
     static boolean stoppedSince(Service live, Instant deploy) {
         return live.stopped() && live.updatedAt().isAfter(deploy);
     }

@@ -20,6 +20,7 @@ import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.Rollout;
 import io.stackctl.spec.project.Colocation;
+import io.stackctl.standby.NodeShutdown;
 import io.stackctl.volume.VolumeMount;
 import java.time.Duration;
 import java.util.List;
@@ -111,7 +112,9 @@ final class Evacuator implements Stage {
                     && !RestartRules.canReschedule(draft.spec(service).restart(), old)
                     && !mustJoinGroup(draft, service, old)
                     && !isDrainedServer(draft, service, old)) {
-                stopIfEvicted(draft, service, allowed, old);
+                if (!isLeftToHostShutdown(draft, service, place, old)) {
+                    stopIfEvicted(draft, service, allowed, old);
+                }
             } else if (old.alive()
                     && mustMove(draft, service, allowed, old)
                     && !isLeftToRollout(draft, gate, old)
@@ -158,6 +161,15 @@ final class Evacuator implements Stage {
         if (!draft.isLost(task.node()) && mustMove(draft, service, allowed, task) && !awaitsSwitchover(draft, task)) {
             draft.put(TaskShutdown.begin(draft, task, Desired.SHUTDOWN));
         }
+    }
+
+    /** {@link HostShutdowns} gives such a server its successor. */
+    private static boolean isLeftToHostShutdown(TickDraft draft, Service service, Place place, Task task) {
+        return task.node()
+                        .flatMap(draft.state().nodes()::get)
+                        .filter(NodeShutdown::isInProgress)
+                        .isPresent()
+                && Restarter.isInterruptedServer(draft, draft.spec(service), place, task);
     }
 
     /** A lost node or a reboot is no drain, and a standby has its own way to move the task. */

@@ -107,7 +107,7 @@ final class HostShutdowns implements Stage {
     }
 
     private static void stop(TickDraft draft, Service service, Place place, Task task) {
-        if (Restarter.returnsAfterInterruption(draft, draft.spec(service), task)) {
+        if (Restarter.returnsAfterInterruption(draft, draft.spec(service), place, task)) {
             Replacement.suspend(draft, service, place, task::equals);
         } else {
             draft.put(TaskShutdown.begin(draft, task, Desired.SHUTDOWN));

@@ -10,6 +10,7 @@ import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskId;
 import io.stackctl.release.Release;
 import io.stackctl.release.Scaling;
+import io.stackctl.rollout.DrainedServers;
 import io.stackctl.rollout.RestartRules;
 import io.stackctl.rollout.ScaleUps;
 import io.stackctl.rollout.SlotUpdates;
@@ -153,7 +154,7 @@ final class ProjectRollout {
             return true;
         }
         // A task on a lost node is orphaned and replaced in the same tick, if its restart policy allows a replacement.
-        boolean restarts = spec.restart().condition() != Restart.Condition.NONE;
+        boolean restarts = spec.restart().condition() != Restart.Condition.NONE || DrainedServers.appliesTo(spec);
         return restarts && earlier.phase() == Phase.ORPHANED && lastChange.equals(successor.createdAt());
     }
 }

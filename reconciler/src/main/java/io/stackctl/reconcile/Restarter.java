@@ -8,6 +8,7 @@ import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskId;
+import io.stackctl.rollout.DrainedServers;
 import io.stackctl.rollout.IgnoredFailures;
 import io.stackctl.rollout.RestartRules;
 import io.stackctl.rollout.Retry;
@@ -49,7 +50,9 @@ final class Restarter implements Stage {
             return;
         }
         var shutdown = new Change.PutTask(TaskShutdown.markOutOfService(ended, Desired.SHUTDOWN));
-        var next = hasReplacement(place, ended) || isSuperseded(draft, service, place, ended)
+        var next = hasReplacement(place, ended)
+                        || isSuperseded(draft, service, place, ended)
+                        || ScheduledRuns.endsRetries(draft, service, ended)
                 ? Optional.<Task>empty()
                 : nextAttempt(draft, service, place, ended);
         if (next.isPresent()) {
@@ -108,7 +111,7 @@ final class Restarter implements Stage {
         // Use the service's current restart policy, not that of the task's spec: the policy is updated in place.
         var spec = draft.spec(service);
         if (ended.phase() == Phase.ORPHANED) {
-            return returnsAfterInterruption(draft, spec, ended)
+            return returnsAfterInterruption(draft, spec, place, ended)
                     ? Optional.of(TaskFactory.nextAttempt(
                             draft,
                             service,
@@ -137,8 +140,20 @@ final class Restarter implements Stage {
     }
 
     /** Whether a task that its host or engine interrupts gets a successor. */
-    static boolean returnsAfterInterruption(TickDraft draft, ServiceSpec spec, Task task) {
-        return RestartRules.canReschedule(spec.restart(), task) || standbyKeepsItRunning(draft, spec, task);
+    static boolean returnsAfterInterruption(TickDraft draft, ServiceSpec spec, Place place, Task task) {
+        return RestartRules.canReschedule(spec.restart(), task)
+                || standbyKeepsItRunning(draft, spec, task)
+                || isInterruptedServer(draft, spec, place, task);
+    }
+
+    /** The slot's earlier tasks count too, because the host may restart again before the task has begun to listen. */
+    static boolean isInterruptedServer(TickDraft draft, ServiceSpec spec, Place place, Task task) {
+        return DrainedServers.appliesTo(spec)
+                && !task.status().processExited()
+                && task.node().filter(draft.state().nodes()::contains).isPresent()
+                && place.tasks().stream()
+                        .anyMatch(other -> draft.spec(task).keepsTasksOf(draft.spec(other))
+                                && DrainedServers.hasServed(draft.spec(other), other));
     }
 
     /** The lease that a standby adds must not stop a service for good, nor may the loss of its node or engine. */

@@ -7,8 +7,10 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.format.Feature;
+import io.stackctl.rollout.RestartRules;
 import io.stackctl.schedule.Place;
 import io.stackctl.spec.Schedule;
+import io.stackctl.spec.Schedule.Overlap;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -102,7 +104,11 @@ final class ScheduledRuns {
                 .toList();
         switch (schedule.overlap()) {
             case SKIP -> {
-                if (active.isEmpty()) {
+                if (active.stream().noneMatch(task -> blocksNextRun(draft, task))) {
+                    active.stream()
+                            .filter(task -> !draft.isLost(task.node()))
+                            .forEach(task ->
+                                    changes.add(new Change.PutTask(TaskShutdown.begin(draft, task, Desired.SHUTDOWN))));
                     changes.add(newRun(draft, service, places));
                 }
             }
@@ -122,6 +128,27 @@ final class ScheduledRuns {
             case ALLOW -> changes.add(newRun(draft, service, places));
         }
         draft.put(changes);
+    }
+
+    /** A failed run that waits for its retry gives way to the next one. So does a run on a lost node, which may never end. */
+    private static boolean blocksNextRun(TickDraft draft, Task task) {
+        return !RestartRules.awaitsDelay(task, draft.now()) && !draft.isLost(task.node());
+    }
+
+    /** Whether a failed scheduled run must not be retried: its schedule has stopped, or one of its retries has already cost a run. */
+    static boolean endsRetries(TickDraft draft, Service service, Task failed) {
+        Optional<Schedule> schedule = draft.spec(service).schedule();
+        if (schedule.isEmpty()) {
+            return false;
+        }
+        Instant began = failed.createdAt().plus(draft.wallOffset());
+        return service.stopped()
+                || (schedule.get().overlap() == Overlap.SKIP
+                        && failed.attempts().total() > 0
+                        && service.due()
+                                .flatMap(Due::lastRun)
+                                .filter(began::isBefore)
+                                .isPresent());
     }
 
     private static Change newRun(TickDraft draft, Service service, List<Place> places) {

@@ -8,8 +8,8 @@ import io.stackctl.spec.project.ProjectLabels;
 import io.stackctl.spec.project.ProjectLifecycle;
 
 /**
- * Decides which tasks a drain moves although they are never restarted: a project's servers whose file has no
- * {@code restart} key. Any other task may be doing work that must not run twice.
+ * Decides which tasks a drain moves, and a restart of their host brings back, although they are never restarted: a
+ * project's servers whose file has no {@code restart} key. Any other task may be doing work that must not run twice.
  */
 public final class DrainedServers {
     private DrainedServers() {}
@@ -24,15 +24,25 @@ public final class DrainedServers {
 
     /** Whether the task listens or is healthy. {@code spec} is the task's own. */
     public static boolean isServer(ServiceSpec spec, Task task) {
-        boolean hasHealthCheck = spec.container()
-                .healthcheck()
-                .filter(check -> !check.disabled() && !check.test().isEmpty())
-                .isPresent();
         // Agents before format 13 do not report a passed check, and only the file's check is then known.
-        boolean healthy = (task.status().activity().passedCheck() || hasHealthCheck)
+        boolean healthy = (task.status().activity().passedCheck() || hasHealthCheck(spec))
                 && task.phase() == Phase.RUNNING
                 && !task.status().unhealthy();
         boolean listens = task.status().activity().ports().listensOnChosenPort();
         return task.alive() && !task.status().processExited() && (listens || healthy);
+    }
+
+    /** Whether the task, which may have ended, has listened or been healthy. {@code spec} is the task's own. */
+    public static boolean hasServed(ServiceSpec spec, Task task) {
+        return task.status().activity().passedCheck()
+                || (hasHealthCheck(spec) && task.status().runningSince().isPresent())
+                || task.status().activity().ports().listensOnChosenPort();
+    }
+
+    private static boolean hasHealthCheck(ServiceSpec spec) {
+        return spec.container()
+                .healthcheck()
+                .filter(check -> !check.disabled() && !check.test().isEmpty())
+                .isPresent();
     }
 }

@@ -6,6 +6,7 @@ import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Slot;
+import io.stackctl.cluster.StopCause;
 import io.stackctl.cluster.Task;
 import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.DataDirectory;
@@ -56,7 +57,8 @@ public record Slots(List<Place> kept, List<Place> surplus, List<Slot> missing, i
         if (!service.stopped() && isRollingBack(service) && spec.mode() instanceof Mode.Replicated(int replicas)) {
             return replicated(spec, places, replicas, ScaleDown::longestRunningFirst);
         }
-        if (!service.stopped()) {
+        // The last run of a schedule that left the files may finish.
+        if (!service.stopped() || service.stopCause() instanceof StopCause.LeftFile) {
             return of(spec, places, nodes);
         }
         var kept = new ArrayList<Place>();

@@ -12,6 +12,11 @@ public final class Defaults {
     public static final String NETWORK_DRIVER = "overlay";
     public static final Duration STOP_GRACE = Duration.ofSeconds(10);
     public static final Restart RESTART = new Restart(Restart.Condition.ANY, Duration.ofSeconds(5), 0, Duration.ZERO);
+
+    /** As with cron, a failed scheduled run is not repeated. */
+    public static final Restart SCHEDULED_RESTART =
+            new Restart(Restart.Condition.NONE, RESTART.delay(), 0, Duration.ZERO);
+
     public static final Rollout ROLLOUT =
             new Rollout(1, Duration.ZERO, Duration.ofSeconds(5), 0, Rollout.OnFailure.PAUSE, Rollout.Order.STOP_FIRST);
     public static final String FILE_OWNER = "0";

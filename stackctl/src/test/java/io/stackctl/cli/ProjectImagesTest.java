@@ -216,7 +216,7 @@ class ProjectImagesTest {
                 List.of(),
                 StackRevision.Result.ROLLING,
                 Optional.empty(),
-                Optional.of(new StackRevision.Rest(Optional.empty()))));
+                Optional.of(new StackRevision.Rest(Optional.empty(), List.of()))));
         run("diff", "services: {web: {build: .}}");
 
         assertThat(builds()).hasSize(1);

@@ -593,7 +593,9 @@ class ProjectServicesTest {
         assertThat(services()).contains("db,app:1,2/2", "web,app:2,1/1");
         assertThat(service("mail").stopped()).isTrue();
         assertThat(run(0, "history").out()).contains("fix (only web)");
-        run(0, "rollback");
+        assertThat(run(0, "rollback").err()).contains("stackctl start shop_mail");
+        assertThat(service("mail").stopped()).isTrue();
+        run(0, "start mail");
         assertThat(services()).containsExactly("db,app:1,1/1", "mail,app:1,1/1", "web,app:1,1/1");
     }
 

@@ -127,7 +127,8 @@ class RepeatedDeployTest {
                 false,
                 Optional.empty(),
                 List.of(),
-                inputs);
+                inputs,
+                List.of());
     }
 
     private void noteFirstRefusal(String reason, String id) {

@@ -117,6 +117,9 @@ class ClusterBackupTest {
                 cluster.members().forEach(member -> member.host().powerOff());
                 var snapshots = repository.resolve("snapshots").toFile().list();
                 recover.accept("--read-only");
+                assertThat(manager.good("services", "shop")).contains("stopped");
+                assertThat(manager.tasksRunning()).isEmpty();
+                manager.good("start", "shop");
                 assertThat(read(manager)).isEqualTo("saved\nsaved\nsecret");
                 assertThat(manager.run("backup", "now").err()).contains("read-only");
                 assertThat(repository.resolve("snapshots").toFile().list()).containsExactlyInAnyOrder(snapshots);

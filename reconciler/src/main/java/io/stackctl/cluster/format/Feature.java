@@ -84,6 +84,8 @@ public enum Feature {
     DEFAULT_ENCRYPTION(14),
     /** Nodes report where a plain stack's task has data, and its replacement stays with that data. */
     WRITTEN_STORAGE(14),
+    /** A deploy leaves the services stopped that a user has stopped, and stops the schedules that left its files. */
+    STOP_CAUSES(14),
     /** The manager refuses a change with a hazard that was not accepted. */
     HAZARDS(14),
     /** Older managers let only an admin delete a volume. */

@@ -7,6 +7,7 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.SpecVersion;
 import io.stackctl.cluster.StackId;
+import io.stackctl.cluster.StopCause;
 import io.stackctl.cluster.reason.LegacyText;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.wire.proto.DueMessage;
@@ -47,6 +48,11 @@ public final class ServiceCodec {
                         .setNetwork(network.value())
                         .setAddress(address.bits())));
         service.canary().ifPresent(message::setCanary);
+        switch (service.stopCause()) {
+            case StopCause.ByUser _ -> {}
+            case StopCause.LeftFile(long revision) -> message.setLeftFileIn(revision);
+            case StopCause.AwaitsDeploy _ -> message.setAwaitsDeploy(true);
+        }
         service.due().ifPresent(due -> {
             var stored =
                     DueMessage.newBuilder().setAt(Scalars.toMessage(due.at())).setTimetable(due.cronWithZone());
@@ -88,7 +94,15 @@ public final class ServiceCodec {
                         due -> new Due(
                                 Scalars.fromMessage(due.getAt()),
                                 due.getTimetable(),
-                                Decoding.when(due.hasLastRun(), due.getLastRun(), last -> Scalars.fromMessage(last)))));
+                                Decoding.when(due.hasLastRun(), due.getLastRun(), last -> Scalars.fromMessage(last)))),
+                stopCause(message));
+    }
+
+    private static StopCause stopCause(ServiceMessage message) {
+        if (message.hasLeftFileIn()) {
+            return new StopCause.LeftFile(message.getLeftFileIn());
+        }
+        return message.getAwaitsDeploy() ? new StopCause.AwaitsDeploy() : StopCause.BY_USER;
     }
 
     private static ProgressMessage progress(Progress progress) {

@@ -191,7 +191,7 @@ public final class StackCodec {
     }
 
     private static StackRestMessage toMessage(StackRevision.Rest rest) {
-        var message = StackRestMessage.newBuilder();
+        var message = StackRestMessage.newBuilder().addAllLeftSchedules(rest.leftSchedules());
         rest.canary().ifPresent(canary -> message.setCanary(canary.amount()).setCanaryPercent(canary.percent()));
         return message.build();
     }
@@ -200,7 +200,8 @@ public final class StackCodec {
         return new StackRevision.Rest(
                 message.getCanary() == 0
                         ? Optional.empty()
-                        : Optional.of(new CanarySize(message.getCanary(), message.getCanaryPercent())));
+                        : Optional.of(new CanarySize(message.getCanary(), message.getCanaryPercent())),
+                message.getLeftSchedulesList());
     }
 
     public static StackOnFailureMessage toMessage(Optional<StackRevision.OnFailure> onFailure) {

@@ -49,6 +49,7 @@ final class RequestMessages {
                 .setProjectDirectory(deploy.source().directory())
                 .addAllAccept(deploy.settings().accepted())
                 .addAllSkippedServices(deploy.settings().skippedServices())
+                .addAllStartServices(deploy.settings().start())
                 .addAllStatedRollbackOrders(deploy.settings().statedRollbackOrders())
                 .setResolveImage(resolveImage(deploy.resolveImage()))
                 .setAllowPending(deploy.allowPending())

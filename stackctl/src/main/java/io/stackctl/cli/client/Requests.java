@@ -84,7 +84,8 @@ public final class Requests {
                     settings.skippedServices(),
                     settings.statedRollbackOrders(),
                     settings.accepted(),
-                    settings.inputs()));
+                    settings.inputs(),
+                    settings.start()));
         }
 
         public Deploy withMessage(String other) {
@@ -150,6 +151,7 @@ public final class Requests {
      * @param statedRollbackOrders the full names of the services whose files set a rollback order
      * @param accepted the tokens of the hazards that the user accepts
      * @param inputs the files and variables that were read
+     * @param start the full names of the services that start even if a user has stopped them
      */
     public record DeploySettings(
             String plan,
@@ -163,7 +165,8 @@ public final class Requests {
             List<String> skippedServices,
             List<String> statedRollbackOrders,
             List<String> accepted,
-            ReportedInputs inputs) {
+            ReportedInputs inputs,
+            List<String> start) {
         public DeploySettings(
                 String plan,
                 Optional<StackRevision.OnFailure> onFailure,
@@ -182,7 +185,8 @@ public final class Requests {
                     List.of(),
                     List.of(),
                     List.of(),
-                    ReportedInputs.NONE);
+                    ReportedInputs.NONE,
+                    List.of());
         }
 
         public DeploySettings renewingAnonymousVolumes(boolean renew) {
@@ -198,7 +202,8 @@ public final class Requests {
                     skippedServices,
                     statedRollbackOrders,
                     accepted,
-                    inputs);
+                    inputs,
+                    start);
         }
 
         /** Whether the managers would refuse the request while its images are not built or uploaded yet. */
@@ -219,7 +224,8 @@ public final class Requests {
                     skippedServices,
                     statedRollbackOrders,
                     accepted,
-                    inputs);
+                    inputs,
+                    start);
         }
 
         public DeploySettings withTimeout(Optional<Duration> limit) {
@@ -235,7 +241,8 @@ public final class Requests {
                     skippedServices,
                     statedRollbackOrders,
                     accepted,
-                    inputs);
+                    inputs,
+                    start);
         }
 
         public DeploySettings withInputs(ReportedInputs read) {
@@ -251,7 +258,8 @@ public final class Requests {
                     skippedServices,
                     statedRollbackOrders,
                     accepted,
-                    read);
+                    read,
+                    start);
         }
 
         public DeploySettings skipping(List<String> services) {
@@ -267,7 +275,25 @@ public final class Requests {
                     List.copyOf(services),
                     statedRollbackOrders,
                     accepted,
-                    inputs);
+                    inputs,
+                    start);
+        }
+
+        public DeploySettings starting(List<String> services) {
+            return new DeploySettings(
+                    plan,
+                    onFailure,
+                    revisionsToKeep,
+                    canary,
+                    inheritsPorts,
+                    renewAnonymousVolumes,
+                    timeout,
+                    strictImages,
+                    List.copyOf(services),
+                    statedRollbackOrders,
+                    accepted,
+                    inputs,
+                    services);
         }
 
         public DeploySettings withStatedRollbackOrders(List<String> services) {
@@ -283,7 +309,8 @@ public final class Requests {
                     skippedServices,
                     List.copyOf(services),
                     accepted,
-                    inputs);
+                    inputs,
+                    start);
         }
 
         /** Adds to the accepted hazards. */
@@ -300,7 +327,8 @@ public final class Requests {
                     skippedServices,
                     statedRollbackOrders,
                     Stream.concat(accepted.stream(), tokens.stream()).distinct().toList(),
-                    inputs);
+                    inputs,
+                    start);
         }
 
         public DeploySettings(

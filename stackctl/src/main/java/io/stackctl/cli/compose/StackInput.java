@@ -65,6 +65,8 @@ public final class StackInput {
     @Option(names = "--prune", description = "Prune services that are no longer referenced")
     private boolean prune;
 
+    private boolean startsAll;
+
     @Option(
             names = {"-V", "--renew-anon-volumes"},
             description = "Give services new anonymous volumes instead of keeping their data")
@@ -288,6 +290,7 @@ public final class StackInput {
                         .withStrictImages(strictImages)
                         .accepting(file.accepted())
                         .withStatedRollbackOrders(statedRollbackOrders(stack, file))
+                        .starting(servicesToStart(spec))
                         .skipping(skipped),
                 source);
         var fileToBuild = Optional.of(file).filter(_ -> reading.builds());
@@ -336,6 +339,19 @@ public final class StackInput {
                 name + " is a service of this project, but the argument names a stack; nothing was changed"
                         + "\nFor the service: stackctl deploy --project --service " + name
                         + "\nFor a new stack: COMPOSE_PROJECT_NAME=" + name + " stackctl deploy --project");
+    }
+
+    /** Makes the deploy start every stopped service that it includes, as {@code up} does. */
+    public void startStoppedServices() {
+        startsAll = true;
+    }
+
+    private List<String> servicesToStart(StackSpec spec) {
+        return startsAll
+                ? spec.services().stream().map(service -> service.name()).toList()
+                : selection.names().stream()
+                        .map(name -> spec.name() + "_" + name)
+                        .toList();
     }
 
     /** Returns the full names of the {@code defined} services that the deploy omits. */

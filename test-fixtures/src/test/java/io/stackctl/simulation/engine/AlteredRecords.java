@@ -189,7 +189,7 @@ public final class AlteredRecords {
     static Service right(Service put, Service real, boolean deceived) {
         var right = deceived ? put.with(real.progress()) : put;
         if (real.stopped()) {
-            right = right.stopped(right.progress(), right.updatedAt());
+            right = right.stopped(right.progress(), right.updatedAt()).withStopCause(real.stopCause());
         }
         return real.version().equals(right.version()) ? right.withCanary(real.canary()) : right;
     }

@@ -15,6 +15,7 @@ import io.stackctl.spec.Restart;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.project.ProjectLabels;
 import io.stackctl.spec.project.ProjectLifecycle;
+import io.stackctl.standby.NodeShutdown;
 import io.stackctl.standby.StandbyGroups;
 import io.stackctl.volume.VolumeMount;
 import io.stackctl.volume.VolumeOperations;
@@ -46,7 +47,8 @@ public final class RunsOnce implements Invariant {
                     && task.phase() == Phase.ORPHANED
                     && hasStandby(world, task)) {
                 requested.put(task.service(), world.now);
-            } else if (change instanceof Change.PutTask(var task) && hasServerOnDrainedNode(world, task)) {
+            } else if (change instanceof Change.PutTask(var task)
+                    && (hasServerOnDrainedNode(world, task) || isInterruptedServer(world, task))) {
                 requested.put(task.service(), world.now);
             } else if (change instanceof Change.PutVolume(var volume)
                     && !volume.restores().isEmpty()) {
@@ -77,6 +79,25 @@ public final class RunsOnce implements Invariant {
                         .filter(other -> other.alive() && listensOrIsChecked(spec, other)))
                 .flatMap(other -> other.node().flatMap(world.state.nodes()::get).stream())
                 .anyMatch(node -> node.availability() == Node.Availability.DRAIN);
+    }
+
+    /** Such a server also returns after its host has interrupted it. */
+    private static boolean isInterruptedServer(World world, Task task) {
+        boolean interrupted = task.phase() == Phase.ORPHANED
+                || task.node()
+                        .flatMap(world.state.nodes()::get)
+                        .filter(NodeShutdown::isInProgress)
+                        .isPresent();
+        return interrupted
+                && world.state.specs().get(task.spec()).stream()
+                        .filter(spec -> ProjectLabels.RESTART_OMITTED.equals(
+                                        spec.labels().get(ProjectLabels.RESTART_KEY))
+                                && !ProjectLifecycle.isOneShot(spec))
+                        .anyMatch(spec -> world.state
+                                .tasks()
+                                .of(task.service())
+                                .values()
+                                .anyMatch(other -> listensOrIsChecked(spec, other)));
     }
 
     private static boolean listensOrIsChecked(ServiceSpec spec, Task task) {

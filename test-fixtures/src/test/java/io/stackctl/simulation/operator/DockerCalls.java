@@ -64,7 +64,7 @@ final class DockerCalls {
         for (var withExtensions : file.spec().services()) {
             var spec = withExtensions.withPreDeploy(List.of());
             var request = Lookup.serviceByName(world.leader.withPendingRequests(), spec.name())
-                    .<Request<ServiceRequests.Result>>map(live -> handlers.update(live, spec, true))
+                    .<Request<ServiceRequests.Result>>map(live -> handlers.stackUpdate(live, spec, file.stack()))
                     .orElseGet(() -> handlers.create(spec, true));
             if (!part(request, stack)) {
                 break;

@@ -163,6 +163,7 @@ public final class Handlers {
                 .setMessage(misleadingMessage(file.spec().name(), false))
                 .setPrune(deploy.prune())
                 .addAllSkippedServices(deploy.skipped())
+                .addAllStartServices(deploy.up() ? deploy.file().byFullName().keySet() : List.of())
                 .setAllowPending(deploy.allowPending())
                 .setCanary(deploy.canary())
                 .setKeep(deploy.keep())
@@ -228,8 +229,19 @@ public final class Handlers {
         return update(live, spec, options(true).setStart(true).setRecordUnchanged(true));
     }
 
+    /** As {@code docker stack deploy} does. */
+    public ServiceRequests.Update stackUpdate(Service live, ServiceSpec spec, String stack) {
+        return update(live, spec, options(true).setStart(true), stack);
+    }
+
     private ServiceRequests.Update update(Service live, ServiceSpec spec, ServiceOptionsMessage.Builder options) {
+        return update(live, spec, options, "");
+    }
+
+    private ServiceRequests.Update update(
+            Service live, ServiceSpec spec, ServiceOptionsMessage.Builder options, String stack) {
         var message = UpdateServiceRequest.newBuilder()
+                .setPartOfStack(stack)
                 .setRequestId(id().value())
                 .setServiceId(live.id().value())
                 .setVersion(live.version().value())

@@ -113,7 +113,7 @@ public final class Operator {
             case OperatorCommand.Deploy deploy -> deploy(deploy);
             case OperatorCommand.DockerDeploy(var file, var prune) ->
                 done(() -> {
-                    model(file.stack()).dockerDeploy();
+                    model(file.stack()).dockerDeploy(prune);
                     ledger.deployedWithDocker(file);
                     order.deployedWithDocker(file.stack());
                     volumes.model.unsurveyed();

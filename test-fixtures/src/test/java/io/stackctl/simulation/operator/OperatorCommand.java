@@ -20,7 +20,8 @@ public sealed interface OperatorCommand {
             boolean reviewed,
             boolean allowPending,
             int keep,
-            List<String> skipped)
+            List<String> skipped,
+            boolean up)
             implements OperatorCommand {
         public Deploy(
                 StackFile file,
@@ -30,7 +31,12 @@ public sealed interface OperatorCommand {
                 boolean reviewed,
                 boolean allowPending,
                 int keep) {
-            this(file, prune, canary, onFailure, reviewed, allowPending, keep, List.of());
+            this(file, prune, canary, onFailure, reviewed, allowPending, keep, List.of(), false);
+        }
+
+        /** Also starts the file's stopped services. */
+        public Deploy asUp() {
+            return new Deploy(file, prune, canary, onFailure, reviewed, allowPending, keep, skipped, true);
         }
 
         /** Leaves a service of the file out, as an inactive profile or {@code --service} does. */
@@ -46,7 +52,8 @@ public sealed interface OperatorCommand {
                     reviewed,
                     allowPending,
                     keep,
-                    List.of(file.stack() + "_" + service));
+                    List.of(file.stack() + "_" + service),
+                    up);
         }
     }
 

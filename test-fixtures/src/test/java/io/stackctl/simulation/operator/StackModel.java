@@ -13,6 +13,7 @@ import io.stackctl.node.control.StatusWriter;
 import io.stackctl.plan.PlanStep;
 import io.stackctl.plan.ServiceOperations.Operation;
 import io.stackctl.plan.StackPlan;
+import io.stackctl.release.run.RunTemplates;
 import io.stackctl.report.Expectation;
 import io.stackctl.report.Fault;
 import io.stackctl.report.PartialStatus;
@@ -95,6 +96,10 @@ public final class StackModel implements Invariant {
             forget();
         }
         var file = deploy.file();
+        SortedSet<String> lastingStops = lastingStops();
+        if (deploy.up()) {
+            lastingStops.removeAll(file.byFullName().keySet());
+        }
         file.byFullName().keySet().forEach(manual::override);
         if (file.services().values().stream().anyMatch(service -> service.port != 0)) {
             // If the release fails, the previous owner of a port that it took is restored.
@@ -106,6 +111,7 @@ public final class StackModel implements Invariant {
             manual.stopped.clear();
         }
         adoptLeftovers(plan);
+        manual.stopped.addAll(lastingStops);
         files.put(plan.to(), file);
         warnings = plan.warnings();
         warnings.stream()
@@ -118,6 +124,19 @@ public final class StackModel implements Invariant {
         await(
                 new Expectation(world.state.revision().next(), plan.to(), plan.changesStack(), plan.steps()),
                 Optional.of(deploy));
+    }
+
+    /** The stops that outlast a deploy or a rollback: all of them, unless the whole stack may be stopped. */
+    private SortedSet<String> lastingStops() {
+        var pending = world.leader.withPendingRequests().services();
+        boolean partlyRuns = running.services().stream()
+                .anyMatch(service -> !service.stopped()
+                        && !manual.stopped.contains(service.name())
+                        && !RunTemplates.isTemplate(world.state.spec(service))
+                        && pending.get(service.id())
+                                .filter(later -> !later.removing())
+                                .isPresent());
+        return partlyRuns ? new TreeSet<>(manual.stopped) : new TreeSet<>();
     }
 
     /** A service that the file no longer names follows the new release, which keeps it as it is and may roll it back. */
@@ -146,8 +165,11 @@ public final class StackModel implements Invariant {
     }
 
     /** Docker's CLI does not wait, and the model does not follow its calls. */
-    void dockerDeploy() {
+    void dockerDeploy(boolean prune) {
+        // Pruning comes first, and may leave only stopped services.
+        SortedSet<String> lastingStops = prune ? new TreeSet<>() : lastingStops();
         manual.overrideAll();
+        manual.stopped.addAll(lastingStops);
         files.values()
                 .forEach(file -> manual.everChanged.addAll(file.byFullName().keySet()));
         interrupt();
@@ -156,11 +178,13 @@ public final class StackModel implements Invariant {
     /** {@code aborts}: it gives an unfinished release up, which keeps replica counts and removals. */
     void rolledBack(StackPlan plan, boolean aborts) {
         warnings = plan.warnings();
+        SortedSet<String> lastingStops = lastingStops();
         if (aborts) {
             manual.stopped.clear();
         } else {
             manual.overrideAll();
         }
+        manual.stopped.addAll(lastingStops);
         interrupt();
         await(
                 new Expectation(world.state.revision().next(), plan.to(), !plan.isEmpty(), plan.steps()).forRollback(),

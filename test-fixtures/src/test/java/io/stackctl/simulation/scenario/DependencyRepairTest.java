@@ -86,7 +86,9 @@ class DependencyRepairTest {
         steps.deploy(db("good:1"), OLD_WEB);
         steps.accepted(new OperatorCommand.Operate(Operation.STOP, "a", "db"));
         steps.scenario.comesToRest();
-        deployAndPause(db("missing:2"), OLD_WEB);
+        steps.accepted(
+                deployWith(OnFailure.PAUSE, file("a", db("missing:2"), OLD_WEB)).asUp());
+        await(() -> Release.failure(service("a_db")).isPresent());
 
         steps.begin(db("good:3"), NEW_WEB);
 
@@ -282,7 +284,8 @@ class DependencyRepairTest {
         breakDatabase("broken:2");
         steps.accepted(new OperatorCommand.Operate(Operation.STOP, "a", "db"));
 
-        steps.begin(db("good:3"), HANGING_WEB);
+        steps.accepted(
+                ReleaseSteps.deploy(file("a", db("good:3"), HANGING_WEB), 0).asUp());
 
         assertDatabaseWaits("broken:2");
     }

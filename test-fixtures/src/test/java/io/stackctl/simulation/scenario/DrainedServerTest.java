@@ -12,6 +12,7 @@ import io.stackctl.cluster.reason.ListeningPorts;
 import io.stackctl.cluster.reason.TaskActivity;
 import io.stackctl.fixtures.SpecBuilder;
 import io.stackctl.simulation.engine.Agent;
+import io.stackctl.simulation.engine.FaultInjector;
 import io.stackctl.simulation.engine.World;
 import io.stackctl.spec.Healthcheck;
 import io.stackctl.spec.Restart;
@@ -27,8 +28,9 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Drains the node of a project's service that is never restarted. */
+/** Drains or restarts the node of a project's service that is never restarted. */
 class DrainedServerTest {
     private static final Duration ENOUGH = Duration.ofMinutes(1);
     private static final TaskActivity RUNNING = TaskActivity.routine("running");
@@ -174,6 +176,55 @@ class DrainedServerTest {
         drain(first);
 
         assertThat(world.tasks()).extracting(Task::id).containsExactly(first.id());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aServerReturnsAfterEachRestartOfItsHost(boolean orderly) {
+        Task first = listening(server());
+
+        restartHost(first, orderly);
+        Task second = live().getFirst();
+        restartHost(second, orderly);
+
+        assertThat(live()).singleElement().satisfies(task -> {
+            assertThat(task.id()).isNotIn(first.id(), second.id());
+            assertThat(task.serving()).isInstanceOf(Serving.In.class);
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aRestartOfTheHostDoesNotRepeatATaskThatIsNoServer(boolean orderly) {
+        Task first = running(server());
+        restartHost(first, orderly);
+        assertEnded(first);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aRestartOfTheHostDoesNotRepeatAMigrationThatListens(boolean orderly) {
+        Task first = listening(ProjectLifecycle.withLifecycleLabel(server(), true));
+        restartHost(first, orderly);
+        assertEnded(first);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anExplicitPolicyHoldsAfterARestartOfTheHost(boolean orderly) {
+        Task first = listening(service(ProjectLabels.RESTART_STATED));
+        restartHost(first, orderly);
+        assertEnded(first);
+    }
+
+    private void restartHost(Task task, boolean orderly) {
+        var faults = FaultInjector.ofFaults(world, world.now.plus(Duration.ofHours(1)));
+        if (orderly) {
+            faults.shutDown(task.node().orElseThrow(), ENOUGH);
+        } else {
+            faults.cutPower(task.node().orElseThrow(), ENOUGH);
+        }
+        world.runUntil(world.now.plus(ENOUGH.multipliedBy(4)));
     }
 
     private void assertMoved(Task first) {

@@ -15,7 +15,7 @@ class RestartWarningTest {
         String[] project = {
             "web good:1 lifecycle no-restart", "db good:1 lifecycle",
         };
-        assertThat(warnings(project)).singleElement().asString().startsWith("a crash or a reboot leaves a_web stopped");
+        assertThat(warnings(project)).singleElement().asString().startsWith("a crash leaves a_web stopped");
 
         steps.deploy(project);
         assertThat(warnings("web good:2 lifecycle no-restart")).isEmpty();

@@ -14,8 +14,10 @@ import io.stackctl.problem.Problem;
 import io.stackctl.problem.ProblemKind;
 import io.stackctl.problem.Problems;
 import io.stackctl.simulation.engine.EveryMinute;
+import io.stackctl.simulation.engine.FaultInjector;
 import io.stackctl.simulation.engine.Requests;
 import io.stackctl.simulation.engine.World;
+import io.stackctl.spec.Defaults;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.Schedule;
 import io.stackctl.spec.Schedule.Overlap;
@@ -79,6 +81,33 @@ class ScheduleTest {
         requests.deploy(backup("hanging:1", Overlap.ALLOW));
         until("00:06:30");
         assertThat(alive()).hasSize(3);
+    }
+
+    @Test
+    void aRunThatKeepsFailingDoesNotBlockTheNextOnes() {
+        deploy(backup("broken:1", Overlap.SKIP));
+        until("00:06:30");
+        assertThat(numbers().getLast()).isGreaterThanOrEqualTo(3);
+        assertThat(alive()).hasSizeLessThan(2);
+    }
+
+    @Test
+    void byDefaultEachFailedRunHasOneTask() {
+        deploy(backup("broken:1", Overlap.SKIP).withRestart(Defaults.SCHEDULED_RESTART));
+        until("00:03:30");
+        assertThat(numbers()).containsExactly(1, 2, 3);
+        assertThat(tasks()).hasSize(3);
+    }
+
+    @Test
+    void aRunOnALostNodeDoesNotBlockTheNextOne() {
+        deploy(backup("hanging:1", Overlap.SKIP).withRestart(Defaults.SCHEDULED_RESTART));
+        until("00:01:10");
+        world.calm = false;
+        FaultInjector.ofFaults(world, world.now.plus(Duration.ofHours(1)))
+                .cutPower(alive().getFirst().node().orElseThrow(), Duration.ofMinutes(10));
+        until("00:03:30");
+        assertThat(numbers()).containsExactly(1, 2);
     }
 
     @Test

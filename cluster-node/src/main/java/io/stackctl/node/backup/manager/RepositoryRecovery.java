@@ -23,6 +23,7 @@ import io.stackctl.node.store.StoreException;
 import io.stackctl.node.trust.Principal;
 import io.stackctl.node.volume.manager.ClientProgress;
 import io.stackctl.node.volume.manager.Refusals;
+import io.stackctl.plan.ServiceOperations;
 import io.stackctl.wire.proto.BackupRepositorySecrets;
 import io.stackctl.wire.proto.BackupSelector;
 import io.stackctl.wire.proto.RepositoryRestoreMessage;
@@ -111,7 +112,16 @@ public final class RepositoryRecovery implements AutoCloseable {
                     .ifPresent(snapshot -> sources.add(
                             restore.volume() + " from " + RestoreText.source(state, snapshot, Instant.now())));
         }
-        return new BackupFile.Content(content.label(), planned);
+        return new BackupFile.Content(content.label(), options.getReadOnly() ? withServicesStopped(planned) : planned);
+    }
+
+    /** A drill has production's secrets, so it must run nothing, not even a pre-deploy command, until a user starts it. */
+    private static ClusterState withServicesStopped(ClusterState state) {
+        var now = Instant.now();
+        return state.with(state.services()
+                .values()
+                .<Change>map(service -> new Change.PutService(ServiceOperations.stopped(service, now)))
+                .toList());
     }
 
     private BackupSnapshot chooseState(BackupSelector selector, List<BackupSnapshot> all) throws StatusException {

@@ -162,7 +162,8 @@ final class DeployRequests {
                 message.getRenewAnonymousVolumes(),
                 timeout(message),
                 message.getAcceptList(),
-                InputCodec.fromMessage(message.getInputs()));
+                InputCodec.fromMessage(message.getInputs()),
+                message.getStartServicesList());
     }
 
     private static Optional<Duration> timeout(DeployRequest message) {

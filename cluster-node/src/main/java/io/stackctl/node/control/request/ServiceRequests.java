@@ -20,6 +20,7 @@ import io.stackctl.plan.Owners;
 import io.stackctl.plan.PlanContext;
 import io.stackctl.plan.PlanStep;
 import io.stackctl.plan.ServicePlans;
+import io.stackctl.plan.StoppedServices;
 import io.stackctl.spec.DnsName;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Namespace;
@@ -116,7 +117,8 @@ public final class ServiceRequests {
                 return invalid("renaming services is not supported");
             }
             var planContext = planContext(context);
-            var outcome = start && live.get().stopped()
+            boolean held = partOfDeploy && StoppedServices.staysStoppedInStepwiseDeploy(state, live.get());
+            var outcome = start && live.get().stopped() && !held
                     ? ServicePlans.updateAndStart(state, live.get(), basedOn, spec, allowPending, planContext)
                     : ServicePlans.update(state, live.get(), basedOn, spec, allowPending, planContext);
             var planned =
@@ -260,7 +262,7 @@ public final class ServiceRequests {
                 && outcome instanceof ServicePlans.Outcome.Accepted change) {
             String stack = Owners.name(gate.before(), change.service().stack())
                     .orElseGet(() -> spec.labels().getOrDefault(Namespace.LABEL, ""));
-            var hazards = ServicePlans.hazards(gate.before(), spec, change);
+            var hazards = ServicePlans.hazards(gate.before(), spec, change, partOfDeploy);
             if (partOfDeploy
                     && !hazards.isEmpty()
                     && Owners.stack(gate.before(), stack).isEmpty()) {

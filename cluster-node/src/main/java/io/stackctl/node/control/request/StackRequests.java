@@ -144,7 +144,8 @@ public final class StackRequests {
                     options.renewAnonymousVolumes(),
                     options.timeout(),
                     options.accepted(),
-                    ReportedInputs.NONE);
+                    ReportedInputs.NONE,
+                    options.start());
             return defaultOrders.keepIfUnchanged(stack, state, trial -> preview(state, trial, unreviewed));
         }
 

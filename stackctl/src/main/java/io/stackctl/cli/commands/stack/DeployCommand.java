@@ -230,6 +230,9 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand, G
         if (push) {
             input.enableBuilds();
         }
+        if (invokedAsUp) {
+            input.startStoppedServices();
+        }
         if (keep < 0) {
             throw CommandException.error("--keep must be a number of revisions, 1 or more");
         }

@@ -94,7 +94,7 @@ public final class RestoreClusterCommand implements Callable<Integer> {
         if (file.isEmpty()) {
             context.printNotice(
                     repository.readOnly
-                            ? "The services of this drill will run with your real secrets."
+                            ? "The services of this drill are restored stopped. Those that you start will run with your real secrets."
                             : "Make sure that the old servers are off, or every service will run twice. For a drill, use --read-only.");
         }
         if (!hosts.logins.isEmpty()) {

@@ -155,9 +155,15 @@ final class RestoreWait {
         if (waiting) {
             return Optional.empty();
         }
+        boolean allStopped = !response.services().isEmpty()
+                && response.services().stream()
+                        .allMatch(service -> service.service().stopped());
+        String complete = allStopped
+                ? "The restore is complete. Every service is stopped; start those that you need with: stackctl start SERVICE"
+                : "The restore is complete, and the services are running.";
         context.printNotice(
                 failed.isEmpty()
-                        ? "The restore is complete, and the services are running."
+                        ? complete
                         : "The cluster is restored, but these services cannot start: " + String.join(", ", failed)
                                 + ". Show the causes with: stackctl doctor");
         return Optional.of(failed.isEmpty() ? ExitCode.SUCCESS : ExitCode.FAILED);

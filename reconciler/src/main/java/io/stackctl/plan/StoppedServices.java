@@ -1,0 +1,154 @@
+package io.stackctl.plan;
+
+import io.stackctl.cluster.Change;
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Service;
+import io.stackctl.cluster.StackId;
+import io.stackctl.cluster.StopCause;
+import io.stackctl.cluster.format.Feature;
+import io.stackctl.release.run.RunTemplates;
+import io.stackctl.rollout.ServiceClients;
+import io.stackctl.spec.ServiceSpec;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** The rule that a deploy or a rollback leaves a service stopped if a user has stopped it, and its exceptions. */
+public final class StoppedServices {
+    private StoppedServices() {}
+
+    /** Until the managers can refuse a release that would leave a site down, a deploy starts every service. */
+    static boolean applies(ClusterState state) {
+        return Feature.STOP_CAUSES.existsIn(state.settings().format());
+    }
+
+    /** Whether a deploy that includes the service, but does not ask for its start, leaves it stopped. */
+    static boolean isHeld(ClusterState state, Service service) {
+        return service.isStoppedByUser() && applies(state);
+    }
+
+    static boolean isWhollyStopped(ClusterState state, StackId stack) {
+        return members(state, stack).allMatch(Service::stopped);
+    }
+
+    private static Stream<Service> members(ClusterState state, StackId stack) {
+        return Owners.services(state, stack)
+                .filter(service -> !service.preDeploy() && !RunTemplates.isTemplate(state.spec(service)));
+    }
+
+    /**
+     * The full names of the services whose start the deploy asks for: all in a wholly stopped stack, and otherwise the
+     * named ones. A named service that does not run yet also starts its dependencies.
+     */
+    static SortedSet<String> requested(PlanDraft draft) {
+        if (!draft.isStackPlan()) {
+            return new TreeSet<>();
+        }
+        var unvisited = new TreeMap<String, ServiceSpec>();
+        draft.spec().services().forEach(spec -> unvisited.put(spec.name(), spec));
+        if (isWhollyStopped(draft.state(), draft.stackId())) {
+            return new TreeSet<>(unvisited.keySet());
+        }
+        var requested = new TreeSet<String>();
+        var queue = new ArrayDeque<>(draft.options().start().stream()
+                .filter(name -> draft.liveService(name).map(Service::stopped).orElse(true))
+                .toList());
+        while (!queue.isEmpty()) {
+            ServiceSpec spec = unvisited.remove(queue.remove());
+            if (spec != null) {
+                requested.add(spec.name());
+                spec.dependencies().stream()
+                        .flatMap(dependencies -> dependencies.on().keySet().stream())
+                        .forEach(name -> queue.add(draft.spec().name() + "_" + name));
+            }
+        }
+        return requested;
+    }
+
+    /** Records which services the deploy starts after its pre-deploy commands. A retry of the deploy starts them too. */
+    static List<Change> deferStarts(PlanDraft draft) {
+        return awaitDeploy(
+                draft.state(),
+                draft.planned.stream()
+                        .filter(planned -> !planned.after().stopped())
+                        .flatMap(planned -> planned.before().stream()));
+    }
+
+    /** Whether a call of {@code docker stack deploy} leaves the stopped service as it is. */
+    public static boolean staysStoppedInStepwiseDeploy(ClusterState state, Service service) {
+        return isHeld(state, service)
+                && service.stack()
+                        .filter(stack -> !isWhollyStopped(state, stack))
+                        .isPresent();
+    }
+
+    /** After the first call of {@code docker stack deploy}, the later ones could not tell that the whole stack was stopped. */
+    static List<Change> deferStepwiseStarts(ClusterState before, ClusterState after, StackId stack) {
+        return isWhollyStopped(before, stack) && !isWhollyStopped(after, stack)
+                ? awaitDeploy(after, members(after, stack))
+                : List.of();
+    }
+
+    private static List<Change> awaitDeploy(ClusterState state, Stream<Service> services) {
+        return services.filter(service -> isHeld(state, service))
+                .<Change>map(service -> new Change.PutService(service.withStopCause(new StopCause.AwaitsDeploy())))
+                .toList();
+    }
+
+    /** Names the services of a deploy or a rollback that stay stopped, with the command that starts each. */
+    static List<String> warnings(PlanDraft draft) {
+        return staying(draft)
+                .filter(planned -> !draft.skipped().contains(planned.after())
+                        && !draft.steps.contains(
+                                new PlanStep.Keep(Subject.of(planned.after()), PlanStep.Keep.Reason.LEFT_FILE)))
+                .map(planned -> warning(planned.after()))
+                .toList();
+    }
+
+    static String warning(Service service) {
+        return "service " + service.name() + " stays stopped; start it with: stackctl start " + service.name();
+    }
+
+    static List<Hazard> hazards(PlanDraft draft) {
+        List<ServiceSpec> stack =
+                draft.planned.stream().map(PlannedService::spec).toList();
+        return staying(draft)
+                .filter(PlannedService::changesVersion)
+                .flatMap(planned -> hazard(
+                        planned.spec(),
+                        stack,
+                        "To start it with the release, write `up` in place of `deploy`, which starts every stopped service, or deploy it with: --service "
+                                + draft.shortName(planned.spec().name()))
+                        .stream())
+                .toList();
+    }
+
+    /** The hazard of a call of {@code docker stack deploy} that changes a service and leaves it stopped. */
+    static Optional<Hazard> stepwiseHazard(ClusterState state, Service live, ServiceSpec wanted) {
+        List<ServiceSpec> stack = live.stack().stream()
+                .flatMap(id -> members(state, id))
+                .map(state::spec)
+                .toList();
+        return hazard(wanted, stack, "To have it running, first run: stackctl start " + live.name());
+    }
+
+    private static Stream<PlannedService> staying(PlanDraft draft) {
+        return draft.planned.stream().filter(planned -> draft.isStackPlan() && isHeld(draft.state(), planned.after()));
+    }
+
+    /** A stopped service has no task that could show whether it listens, so it is assumed to. */
+    private static Optional<Hazard> hazard(ServiceSpec service, List<ServiceSpec> stack, String remedy) {
+        if (service.schedule().isPresent() || !ServiceClients.exist(service, /* listens= */ true, stack)) {
+            return Optional.empty();
+        }
+        return Optional.of(new Hazard(
+                Hazard.Kind.STOPPED,
+                service.name(),
+                service.name() + " would get its new definition but stay stopped, although it has clients",
+                List.of(remedy)));
+    }
+}
