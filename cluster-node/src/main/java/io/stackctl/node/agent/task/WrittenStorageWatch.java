@@ -58,7 +58,16 @@ final class WrittenStorageWatch {
     }
 
     /** Begins to watch the task's container, once it has run. Later calls do nothing. */
-    void begin(TaskAssignment task, ContainerState started) throws RuntimeFailure {
+    void begin(TaskAssignment task, ContainerState started) {
+        try {
+            findCandidates(task, started);
+        } catch (RuntimeFailure failure) {
+            // This must not fail a running task. The next inspection tries again.
+            LOG.warn("cannot check the anonymous volumes of {} yet: {}", started.name(), failure.text());
+        }
+    }
+
+    private void findCandidates(TaskAssignment task, ContainerState started) throws RuntimeFailure {
         Optional<SlotVolumes> slot = container.isPresent() ? Optional.empty() : SlotVolumes.of(context, task);
         if (slot.isEmpty()) {
             return;

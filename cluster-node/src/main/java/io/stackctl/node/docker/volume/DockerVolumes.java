@@ -184,8 +184,14 @@ public final class DockerVolumes implements EngineVolumes {
     }
 
     @Override
-    public synchronized boolean testImageContent(String image, String path, Predicate<Volume> test)
-            throws RuntimeFailure {
+    public boolean testImageContent(String image, String path, Predicate<Volume> test) throws RuntimeFailure {
+        // All instances use the same container name.
+        synchronized (DockerVolumes.class) {
+            return testInContainer(image, path, test);
+        }
+    }
+
+    private boolean testInContainer(String image, String path, Predicate<Volume> test) throws RuntimeFailure {
         removeContainer(IMAGE_TEST_CONTAINER);
         var body = ContainerRequest.object().put("Image", image).put("NetworkDisabled", true);
         body.putArray("Entrypoint").add("never-started");
