@@ -15,6 +15,9 @@ public final class HealthyServices {
     private final NavigableSet<ServiceId> unchecked = new TreeSet<>();
     private ClusterState previous = ClusterState.EMPTY;
 
+    /** Starts with no service known to be healthy. */
+    public HealthyServices() {}
+
     /** Calls {@code isHealthy} for each service that is not known to be healthy. */
     @SuppressWarnings("ReferenceEquality") // An unchanged table is the same object.
     void checkOthers(ClusterState state, Predicate<Service> isHealthy) {
