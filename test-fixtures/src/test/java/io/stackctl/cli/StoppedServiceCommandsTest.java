@@ -15,10 +15,12 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Deploys of a stack with stopped services, with the real CLI and a real manager. */
+@Tag("slow")
 class StoppedServiceCommandsTest {
     private static final String FILE = """
             x-app: &app {image: app:TAG, deploy: {update_config: {monitor: 10ms}}}

@@ -16,6 +16,8 @@ import io.stackctl.cluster.reason.SyncState;
 import io.stackctl.fixtures.RandomRecords;
 import io.stackctl.spec.Immutable;
 import io.stackctl.wire.DecodeException;
+import io.stackctl.wire.FieldFormats;
+import io.stackctl.wire.NodeCodec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -34,7 +36,10 @@ class TransactionDryRunTest {
                 task.slot(),
                 task.node(),
                 task.desired(),
-                task.status().untyped().withAnonymousVolumes(Immutable.emptyMap()),
+                task.status()
+                        .untyped()
+                        .withAnonymousVolumes(Immutable.emptyMap())
+                        .withWrittenStorage(Immutable.emptyMap()),
                 Serving.PENDING,
                 task.creationOrder(),
                 task.createdAt(),
@@ -95,7 +100,9 @@ class TransactionDryRunTest {
     private static SyncState storedSyncState(int format, String message) throws DecodeException {
         var state = ClusterState.EMPTY.with(new Change.PutSettings(ClusterSettings.INITIAL.withFormat(format)));
         var status = new Node.NodeStatus(Node.State.READY, message, "", Optional.empty(), SyncState.AWAITED);
-        var node = RandomRecords.full(new Random(1)).next(Node.class).with(status, Instant.EPOCH);
+        var released = FieldFormats.withoutNewerFields(
+                NodeCodec.toMessage(RandomRecords.full(new Random(1)).next(Node.class)), 13);
+        var node = NodeCodec.fromMessage(released).with(status, Instant.EPOCH);
         var passed = (TransactionDryRun.Passed) TransactionDryRun.of(
                 state,
                 new Transaction(state.revision(), Instant.EPOCH, "test", List.of(), List.of(new Change.PutNode(node))));

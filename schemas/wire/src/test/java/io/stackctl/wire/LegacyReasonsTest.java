@@ -73,7 +73,7 @@ class LegacyReasonsTest {
                 new Progress.Paused(Progress.Direction.FORWARD, cause, Instant.EPOCH),
                 new Progress.RolledBack(cause, Instant.EPOCH))) {
             List<Change> changes =
-                    List.of(new Change.PutService(records.next(Service.class).with(progress)));
+                    List.of(new Change.PutService(serviceOfFormat8().with(progress)));
             byte[] stored = ChangeCodec.toBytes(changes, 8);
             assertThat(FieldFormats.newerField(ChangesMessage.parseFrom(stored), 8))
                     .isEmpty();
@@ -149,5 +149,10 @@ class LegacyReasonsTest {
         assertThat(ProblemTrailer.kind(status.asRuntimeException())).isEqualTo(kind);
         assertThat(ProblemTrailer.kind(status.asRuntimeException(ProblemTrailer.of(ProblemKind.PROBLEM_KIND_LOCKED))))
                 .isEqualTo(ProblemKind.PROBLEM_KIND_LOCKED);
+    }
+
+    private Service serviceOfFormat8() throws DecodeException {
+        return ServiceCodec.fromMessage(
+                FieldFormats.withoutNewerFields(ServiceCodec.toMessage(records.next(Service.class)), 8));
     }
 }

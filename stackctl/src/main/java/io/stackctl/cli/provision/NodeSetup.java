@@ -267,7 +267,7 @@ public record NodeSetup(
                         List.of(PlainTextHazards.token(host.facts().hostname()));
                 accept.submit(
                                 context,
-                                host.name() + " has stackctl installed, but did not join",
+                                host.name() + "  is prepared, but did not join",
                                 accepted -> daemon.swarm()
                                         .join(new SwarmClient.Join(
                                                 token,
