@@ -136,7 +136,9 @@ class SameWarningsTest {
                 handlers.dockerUpdate(live(), wanted),
                 dockerDeploy(wanted))) {
             assertThat(handlers.queryOnce(request)).isEmpty();
-            assertThat(handlers.refusal()).contains("nothing was changed").endsWith(token);
+            assertThat(handlers.refusal())
+                    .contains(request instanceof PartOfStack ? "this service was not changed" : "nothing was changed")
+                    .endsWith(token);
         }
         reply(rollback());
         reply(new ServiceRequests.Rollback(handlers.id(), live().name(), false, Consent.NONE));
