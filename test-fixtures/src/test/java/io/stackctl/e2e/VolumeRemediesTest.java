@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Follows the advice about volumes on a manager and a worker, and checks which data the service ends up with. */
+@Tag("slow")
 class VolumeRemediesTest {
     private static RemedyHost a;
 
