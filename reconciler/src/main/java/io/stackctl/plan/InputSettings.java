@@ -21,6 +21,10 @@ public final class InputSettings {
     public static final String SERVICE = "service";
 
     static final String BUILD = "build";
+    /** The fields that change with the image, and that no file determines by itself. */
+    private static final List<String> FOLLOW_IMAGE =
+            List.of("platforms of the image", "deploy.labels com.docker.stack.image");
+
     private static final List<String> MAPS = List.of("environment", "labels", "deploy.labels");
     private static final List<String> NAMED = List.of(
             "image",
@@ -82,7 +86,7 @@ public final class InputSettings {
                 settings.add(tag(before).equals(tag(after)) ? BUILD : "image");
             } else if (archives.contains(field.path())) {
                 settings.add("volumes");
-            } else if (!field.path().equals("platforms of the image")) {
+            } else if (!FOLLOW_IMAGE.contains(field.path())) {
                 settings.add(ofField(field.path()));
             }
         }

@@ -193,7 +193,10 @@ public final class Handlers {
         if (deploy.reviewed()
                 && RequestReader.read(message.build(), state).preview(state) instanceof Planned.Accepted(var plan)) {
             var deployed = query(RequestReader.read(message.setPlanId(plan.id()).build(), state));
-            Violation.unless(deployed.isPresent(), "the plan that diff showed is refused: %s", refusal);
+            // A reviewed plan is no consent, and the operator accepts only the hazards about data.
+            boolean announced = !plan.hazards().stream().map(Hazard::kind).allMatch(HazardModel.KINDS::contains);
+            Violation.unless(deployed.isPresent() || announced, "the plan that diff showed is refused: %s", refusal);
+            Violation.unless(deployed.isEmpty() || !announced, "the hazards that diff showed pass: %s", plan.hazards());
             return deployed;
         }
         return query(findings(file.spec().services()).wrap(RequestReader.read(message.build(), state)));
