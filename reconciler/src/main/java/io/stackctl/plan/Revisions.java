@@ -6,6 +6,7 @@ import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.format.Feature;
 import io.stackctl.release.history.AcceptedRevisions;
+import io.stackctl.release.run.RunTemplates;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -32,9 +33,11 @@ final class Revisions {
 
     /** The number of revisions that the stack retains after the deploy. */
     static int limit(PlanDraft draft) {
-        return draft.options().keep() > 0
-                ? draft.options().keep()
-                : draft.stack().map(Stack::historyLimit).orElse(Limits.STACK_REVISIONS);
+        return draft.options().keep() > 0 ? draft.options().keep() : rememberedLimit(draft);
+    }
+
+    private static int rememberedLimit(PlanDraft draft) {
+        return draft.stack().map(Stack::historyLimit).orElse(Limits.STACK_REVISIONS);
     }
 
     /** Appends the change that records the deploy's {@link #limit}, unless the stack has that limit without it. */
@@ -42,14 +45,16 @@ final class Revisions {
         if (!Feature.HISTORY_LIMIT.existsIn(draft.state().settings().format())) {
             return changes;
         }
-        int limit = limit(draft);
+        // The limit that `run` sends only keeps its own revision from displacing another.
+        boolean chosen =
+                draft.options().keep() > 0 && draft.spec().services().stream().noneMatch(RunTemplates::isTemplate);
+        int limit = chosen ? draft.options().keep() : rememberedLimit(draft);
         Stack stack = changes.reversed().stream()
                 .flatMap(change -> change instanceof Change.PutStack(var put) ? Stream.of(put) : Stream.empty())
                 .findFirst()
                 .or(draft::stack)
                 .orElseThrow();
-        return stack.historyLimit() == limit
-                        && (stack.keep() > 0 || draft.options().keep() == 0)
+        return stack.historyLimit() == limit && (stack.keep() > 0 || !chosen)
                 ? changes
                 : Stream.concat(changes.stream(), Stream.of(new Change.PutStack(stack.withKeep(limit))))
                         .toList();

@@ -460,6 +460,15 @@ class ProjectServicesTest {
     }
 
     @Test
+    void runLeavesTheLengthOfTheHistoryAsItIs() throws IOException {
+        write(WEB_AND_TOOL);
+        run(0, UP);
+        run(0, "run -d tool");
+        assertThat(cluster.state().stacks().values().map(stack -> stack.historyLimit()))
+                .containsExactly(10);
+    }
+
+    @Test
     void runAddsNoServiceToAStackThatIsNoProject() throws IOException {
         write(WEB_AND_TOOL.replace(", scale: 2", ""));
         run(0, "deploy -d --resolve-image never -c " + variables.get("COMPOSE_FILE") + " shop");
