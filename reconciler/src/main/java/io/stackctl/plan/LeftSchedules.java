@@ -5,6 +5,7 @@ import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.StopCause;
 import io.stackctl.cluster.reason.RolloutCause;
+import io.stackctl.release.run.RunTemplates;
 import java.time.Instant;
 import java.util.List;
 
@@ -14,7 +15,8 @@ final class LeftSchedules {
 
     /** The schedules that the deploy stops. Those that another repository deploys into the stack were never in its files. */
     static List<Service> of(PlanDraft draft) {
-        if (!StoppedServices.applies(draft.state())) {
+        if (!StoppedServices.applies(draft.state())
+                || draft.spec().services().stream().anyMatch(RunTemplates::isTemplate)) {
             return List.of();
         }
         return Owners.services(draft.state(), draft.stackId())

@@ -469,6 +469,36 @@ class ProjectServicesTest {
     }
 
     @Test
+    void onlyADeployOfTheWholeFileStopsAScheduleThatItLacks() throws IOException {
+        write(WEB_AND_TOOL.replace(
+                "services: {",
+                "services: {nightly: {image: 'app:1', x-schedule: '0 3 * * *', deploy: {mode: replicated-job}}, "));
+        run(0, UP);
+        write(WEB_AND_TOOL);
+        run(0, "run -d tool");
+        run(0, UP + " --service web");
+        assertThat(cluster.state().services().values()).noneMatch(service -> service.stopped());
+        run(0, UP);
+        assertThat(cluster.state()
+                        .services()
+                        .values()
+                        .filter(service -> service.stopped())
+                        .map(service -> service.name()))
+                .containsExactly("shop_nightly");
+    }
+
+    @Test
+    void runDoesNotEraseTheRefusalOfADeploy() throws IOException {
+        write(WEB_AND_TOOL);
+        run(0, UP);
+        variables.put("TAG", "2");
+        run(0, UP);
+        run(7, UP + " --plan 0123456789abcdef");
+        run(0, "run -d tool");
+        assertThat(run(0, "rollback shop").err()).contains("was refused");
+    }
+
+    @Test
     void runAddsNoServiceToAStackThatIsNoProject() throws IOException {
         write(WEB_AND_TOOL.replace(", scale: 2", ""));
         run(0, "deploy -d --resolve-image never -c " + variables.get("COMPOSE_FILE") + " shop");

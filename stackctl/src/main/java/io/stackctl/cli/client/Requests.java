@@ -289,11 +289,11 @@ public final class Requests {
                     renewAnonymousVolumes,
                     timeout,
                     strictImages,
-                    List.copyOf(services),
+                    skippedServices,
                     statedRollbackOrders,
                     accepted,
                     inputs,
-                    services);
+                    List.copyOf(services));
         }
 
         public DeploySettings withStatedRollbackOrders(List<String> services) {

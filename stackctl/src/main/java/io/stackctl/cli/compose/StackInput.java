@@ -359,6 +359,12 @@ public final class StackInput {
             throws CommandException, ClusterException, InterruptedException {
         var skipped = new ArrayList<String>();
         defined.forEach(name -> skipped.add(spec.name() + "_" + name));
+        if (selection.isPartial()) {
+            // The manager would stop a schedule that is neither deployed nor skipped.
+            PreparedDeploy.deployedServices(connection.client(), spec.name()).stream()
+                    .filter(live -> live.schedule().isPresent() && !skipped.contains(live.name()))
+                    .forEach(live -> skipped.add(live.name()));
+        }
         spec.services().forEach(service -> skipped.remove(service.name()));
         if (skipped.isEmpty() || selection.isPartial()) {
             return skipped;

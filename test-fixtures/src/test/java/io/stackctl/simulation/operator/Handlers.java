@@ -8,6 +8,7 @@ import io.stackctl.cluster.RequestId;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
+import io.stackctl.cluster.format.Feature;
 import io.stackctl.cluster.reason.RevisionOrigin;
 import io.stackctl.node.control.api.DiscoveredVolumes;
 import io.stackctl.node.control.api.RequestReader;
@@ -194,7 +195,8 @@ public final class Handlers {
                 && RequestReader.read(message.build(), state).preview(state) instanceof Planned.Accepted(var plan)) {
             var deployed = query(RequestReader.read(message.setPlanId(plan.id()).build(), state));
             // A reviewed plan is no consent, and the operator accepts only the hazards about data.
-            boolean announced = !plan.hazards().stream().map(Hazard::kind).allMatch(HazardModel.KINDS::contains);
+            boolean announced = Feature.HAZARDS.existsIn(state.settings().format())
+                    && !plan.hazards().stream().map(Hazard::kind).allMatch(HazardModel.KINDS::contains);
             Violation.unless(deployed.isPresent() || announced, "the plan that diff showed is refused: %s", refusal);
             Violation.unless(deployed.isEmpty() || !announced, "the hazards that diff showed pass: %s", plan.hazards());
             return deployed;

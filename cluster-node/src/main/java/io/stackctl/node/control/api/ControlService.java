@@ -25,6 +25,7 @@ import io.stackctl.plan.ObjectKind;
 import io.stackctl.plan.Owners;
 import io.stackctl.plan.RollbackOptions;
 import io.stackctl.release.rollback.RollbackIntent;
+import io.stackctl.release.run.RunTemplates;
 import io.stackctl.wire.DecodeException;
 import io.stackctl.wire.LockHolder;
 import io.stackctl.wire.proto.AwaitRevisionReply;
@@ -163,15 +164,20 @@ public final class ControlService extends ControlGrpc.ControlImplBase {
     public void deploy(DeployRequest message, StreamObserver<DeployReply> observer) {
         Replies.respond(observer, () -> {
             var stacks = List.of(message.getStack().getName());
+            boolean isRelease = !preparesRun(message);
             try (var _ = lockForWrite(
                     message.getRequestId(), stacks, message.getLockToken(), message.getAuthor(), "deploy")) {
                 DeployReply reply = deploys.deploy(message);
-                refusals.forget(client(), message.getStack().getName());
+                if (isRelease) {
+                    refusals.forget(client(), message.getStack().getName());
+                }
                 locks.awaitsRollout(message.getLockToken());
                 return reply;
             } catch (StatusException | DecodeException refused) {
                 // The CLI of 1.5.0 does not report its refusals.
-                rememberRefusal(message.getStack().getName());
+                if (isRelease) {
+                    rememberRefusal(message.getStack().getName());
+                }
                 throw refused;
             }
         });
@@ -183,6 +189,12 @@ public final class ControlService extends ControlGrpc.ControlImplBase {
             rememberRefusal(message.getStack());
             return NoteRefusedDeployReply.getDefaultInstance();
         });
+    }
+
+    private static boolean preparesRun(DeployRequest message) {
+        return message.getStack().getServicesList().stream()
+                .flatMap(service -> service.getContainer().getLabelsList().stream())
+                .anyMatch(label -> label.getName().equals(RunTemplates.LABEL));
     }
 
     private void rememberRefusal(String stack) {
