@@ -3,6 +3,7 @@ package io.stackctl.node.docker;
 import io.stackctl.cluster.Status;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Ipv4Address;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,6 +26,7 @@ import java.util.SortedMap;
  *     reuses
  * @param stopSignal the signal that stops it, from its spec or its image
  * @param runtime the name of its OCI runtime, which may be the engine's default; empty if unknown
+ * @param finishedAt when its process last ended; absent if it never has, or if that is unknown
  */
 public record ContainerState(
         String container,
@@ -45,7 +47,8 @@ public record ContainerState(
         Optional<Set<Ipv4Address>> addresses,
         SortedMap<String, String> anonymousVolumes,
         Optional<String> stopSignal,
-        String runtime) {
+        String runtime,
+        Optional<Instant> finishedAt) {
     /** A container's lifecycle state. */
     public enum Condition {
         CREATED,
@@ -107,7 +110,8 @@ public record ContainerState(
                 Optional.empty(),
                 Immutable.emptyMap(),
                 Optional.empty(),
-                "");
+                "",
+                Optional.empty());
     }
 
     public Optional<String> label(String key) {

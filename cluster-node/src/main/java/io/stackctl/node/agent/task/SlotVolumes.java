@@ -14,6 +14,7 @@ import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.SlotVolumeNames;
 import io.stackctl.view.TaskAssignment;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -72,7 +73,7 @@ record SlotVolumes(TaskRunnerContext context, EngineVolumes engine, String stack
         return LOCKS.get(Math.floorMod((service + slot).hashCode(), LOCKS.size()));
     }
 
-    /** The replica's containers that have run: the running ones first, then the newest. */
+    /** The replica's containers that have run: the running ones first, then the one that ended last. */
     List<ContainerState> containers() throws RuntimeFailure {
         var found = new ArrayList<ContainerState>();
         for (var other : context.runtime().containers()) {
@@ -84,7 +85,13 @@ record SlotVolumes(TaskRunnerContext context, EngineVolumes engine, String stack
                         .ifPresent(found::add);
             }
         }
-        // The engine lists the newest container first, and the sort is stable.
+        // If a time is unknown, the engine's order remains: it lists the newest container first, and sorts are stable.
+        if (found.stream()
+                .allMatch(state -> state.condition() == Condition.RUNNING
+                        || state.finishedAt().isPresent())) {
+            found.sort(
+                    Comparator.comparing(state -> state.finishedAt().orElse(Instant.MAX), Comparator.reverseOrder()));
+        }
         found.sort(Comparator.comparing(state -> state.condition() != Condition.RUNNING));
         return found;
     }
@@ -125,8 +132,9 @@ record SlotVolumes(TaskRunnerContext context, EngineVolumes engine, String stack
     }
 
     /**
-     * Moves the files out of the engine's volumes of the replica's last container that has ended, and gives up those of
-     * earlier containers. Returns the new volumes by path. {@code task} tells the release of containers of its version.
+     * For each path, moves the files out of the engine's volume of the container that ended last among those that have
+     * any, and gives up the volumes of the others. Returns the new volumes by path. {@code task} tells the release of
+     * containers of its version.
      */
     SortedMap<String, String> settle(Optional<TaskAssignment> task) throws RuntimeFailure {
         synchronized (lock()) {
@@ -152,9 +160,10 @@ record SlotVolumes(TaskRunnerContext context, EngineVolumes engine, String stack
                     }
                     String path = mount.getKey();
                     try {
-                        Optional<String> target = last && files.get().hasFiles()
-                                ? target(container, path, source.orElseThrow(), superseded, task)
-                                : Optional.empty();
+                        Optional<String> target =
+                                !moved.containsKey(path) && files.get().hasFiles()
+                                        ? target(container, path, source.orElseThrow(), superseded, last, task)
+                                        : Optional.empty();
                         if (target.isPresent() && mayUse(target.get())) {
                             move(files.get(), target.get(), path);
                             moved.put(path, target.get());
@@ -175,10 +184,17 @@ record SlotVolumes(TaskRunnerContext context, EngineVolumes engine, String stack
 
     /** Empty if the volume has only the image's files. */
     private Optional<String> target(
-            ContainerState container, String path, Volume source, boolean superseded, Optional<TaskAssignment> task)
+            ContainerState container,
+            String path,
+            Volume source,
+            boolean superseded,
+            boolean last,
+            Optional<TaskAssignment> task)
             throws RuntimeFailure, IOException {
         if (!isRenewed(container.image(), path)) {
-            return Optional.of(superseded ? names().displaced(path) : names().data(generation(container), path));
+            String data = names().data(generation(container), path);
+            // The files of an earlier container must not replace those that a later one has left.
+            return Optional.of(superseded || (!last && hasFiles(data)) ? names().displaced(path) : data);
         }
         if (!RenewedVolumes.hasFilesSinceCreation(source)) {
             return Optional.empty();

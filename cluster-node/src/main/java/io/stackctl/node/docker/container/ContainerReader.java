@@ -10,6 +10,8 @@ import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.spec.PortSpec;
 import io.stackctl.spec.SlotVolumeNames;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -74,7 +76,17 @@ public final class ContainerReader {
                         : Optional.empty(),
                 anonymousVolumes(json),
                 text(json.path("Config").path("StopSignal")),
-                json.path("HostConfig").path("Runtime").asString(""));
+                json.path("HostConfig").path("Runtime").asString(""),
+                time(state.path("FinishedAt")));
+    }
+
+    /** The engine reports the year 1 for what has not happened. */
+    private static Optional<Instant> time(JsonNode text) {
+        try {
+            return Optional.of(Instant.parse(text.asString(""))).filter(Instant.EPOCH::isBefore);
+        } catch (DateTimeParseException _) {
+            return Optional.empty();
+        }
     }
 
     /** A volume that the spec names is not anonymous, even if the engine once generated its name. */

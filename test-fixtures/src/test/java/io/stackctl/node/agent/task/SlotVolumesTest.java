@@ -1,0 +1,121 @@
+package io.stackctl.node.agent.task;
+
+import static io.stackctl.node.agent.WorkerFixture.nodeState;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stackctl.cluster.Phase;
+import io.stackctl.e2e.DirectoryVolumes;
+import io.stackctl.fixtures.AssignmentBuilder;
+import io.stackctl.node.agent.WorkerFixture;
+import io.stackctl.node.docker.RuntimeFailure;
+import io.stackctl.spec.Namespace;
+import io.stackctl.spec.SlotVolumeNames;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What a node keeps of the anonymous volumes of a plain stack's replica. */
+class SlotVolumesTest {
+    private static final SlotVolumeNames NAMES = SlotVolumeNames.ofReplica("web", 1);
+    private static final String DATA = "/data";
+
+    private final List<AssignmentBuilder> tasks = new ArrayList<>();
+    private WorkerFixture bench;
+    private DirectoryVolumes volumes;
+    private int revision;
+
+    @BeforeEach
+    void startWorker(@TempDir Path directory) throws IOException {
+        bench = new WorkerFixture(Files.createDirectory(directory.resolve("files")));
+        volumes = new DirectoryVolumes(directory.resolve("volumes"));
+        bench.engine.useVolumes(volumes);
+    }
+
+    @AfterEach
+    void stopWorker() {
+        bench.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a, b", "b, a"})
+    void theTaskThatEndsLastHasTheData(String survivor, String failed) throws IOException {
+        run(task("a"), DATA, engineName("a"), Phase.RUNNING);
+        run(task("b"), DATA, engineName("b"), Phase.RUNNING);
+        volumes.write(engineName(survivor), "rows");
+        volumes.write(engineName(failed), "first start");
+        fail(failed);
+
+        fail(survivor);
+
+        assertThat(volumes.read(NAMES.data(1, DATA))).isEqualTo("rows");
+        assertThat(volumes.read(NAMES.displaced(DATA))).isEqualTo("first start");
+    }
+
+    @Test
+    void aTaskWithoutFilesDoesNotCostAnEarlierTaskItsData() throws Exception {
+        run(task("a"), DATA, engineName("a"), Phase.RUNNING);
+        run(task("b"), DATA, engineName("b"), Phase.RUNNING);
+        volumes.write(engineName("b"), "rows");
+        bench.worker.close();
+        bench.engine.exit("b", 1);
+        bench.engine.exit("a", 1);
+
+        settle();
+
+        assertThat(volumes.read(NAMES.data(1, DATA))).isEqualTo("rows");
+    }
+
+    @Test
+    void anEarlierTaskDoesNotDisplaceTheDataOfALaterOne() throws Exception {
+        run(task("a"), DATA, engineName("a"), Phase.RUNNING);
+        run(task("b"), DATA, engineName("b"), Phase.RUNNING);
+        volumes.write(engineName("a"), "stale");
+        volumes.write(NAMES.data(1, DATA), "moved from b");
+        bench.worker.close();
+        bench.engine.exit("a", 1);
+        bench.engine.exit("b", 1);
+
+        settle();
+
+        assertThat(volumes.read(NAMES.data(1, DATA))).isEqualTo("moved from b");
+        assertThat(volumes.read(NAMES.displaced(DATA))).isEqualTo("stale");
+    }
+
+    private void settle() throws RuntimeFailure {
+        var _ = SlotVolumes.of(bench.context(), task("a").build()).orElseThrow().settle(Optional.empty());
+    }
+
+    private static AssignmentBuilder task(String id) {
+        return AssignmentBuilder.task(id).serviceLabel(Namespace.LABEL, "demo").label(Namespace.LABEL, "demo");
+    }
+
+    private static String engineName(String task) {
+        return task.repeat(64);
+    }
+
+    private void run(AssignmentBuilder task, String path, String volume, Phase phase) {
+        String id = task.build().key().task().value();
+        var _ = volumes.ensure(volume, Map.of(), Map.of());
+        bench.engine.giveAnonymousVolumes(id, Map.of(path, volume));
+        tasks.add(task);
+        var state = nodeState(++revision);
+        tasks.forEach(state::with);
+        bench.follow(state);
+        bench.await(id, phase);
+    }
+
+    private void fail(String task) {
+        bench.engine.exit(task, 1);
+        bench.await(task, Phase.FAILED);
+    }
+}
