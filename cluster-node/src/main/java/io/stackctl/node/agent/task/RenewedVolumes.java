@@ -96,7 +96,9 @@ final class RenewedVolumes {
         }
     }
 
+    /** For a volume that receives another volume's files, which makes it the latest copy. */
     static void markWritten(VolumeDirectory files) throws IOException {
+        Files.deleteIfExists(files.path().resolveSibling(REPORTED));
         Files.setLastModifiedTime(
                 Files.write(files.path().resolveSibling(FILLED), new byte[0]), FileTime.from(Instant.EPOCH));
     }

@@ -209,17 +209,35 @@ record SlotVolumes(TaskRunnerContext context, EngineVolumes engine, String stack
         return Optional.of(names().renewed(release, path));
     }
 
-    /** Data that the volume already has is kept as the replica's displaced copy. */
+    /** Data that the volume already has is kept as the replica's displaced or previous copy. */
     private void move(VolumeDirectory source, String name, String path) throws RuntimeFailure, IOException {
         VolumeDirectory target = ensure(name);
         String displaced = names().displaced(path);
         if (SlotVolumeNames.isRenewed(name)) {
+            keepAsPreviousCopy(name, target, path);
             RenewedVolumes.markWritten(target);
         } else if (!name.equals(displaced) && target.hasFiles() && mayUse(displaced)) {
             FileSystemCalls.exchange(target.path(), ensure(displaced).path());
         }
         target.clear();
         source.moveTo(target);
+    }
+
+    /** A task that started beside one of the same release ends with files for a volume that the other has written. */
+    private void keepAsPreviousCopy(String name, VolumeDirectory files, String path)
+            throws RuntimeFailure, IOException {
+        String previous = names().renewed(RenewedVolumes.EARLIER_RELEASE, path);
+        if (name.equals(previous)
+                || !files.hasFiles()
+                || engine.find(name).filter(RenewedVolumes::isWritten).isEmpty()
+                || !mayUse(previous)) {
+            return;
+        }
+        VolumeDirectory copy = ensure(previous);
+        // Cleared first, so that a repeated call finds nothing to swap back.
+        copy.clear();
+        RenewedVolumes.markWritten(copy);
+        FileSystemCalls.exchange(files.path(), copy.path());
     }
 
     private VolumeDirectory ensure(String name) throws RuntimeFailure, IOException {

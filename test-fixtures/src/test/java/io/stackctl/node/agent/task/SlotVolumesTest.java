@@ -13,6 +13,8 @@ import io.stackctl.spec.SlotVolumeNames;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +30,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SlotVolumesTest {
     private static final SlotVolumeNames NAMES = SlotVolumeNames.ofReplica("web", 1);
     private static final String DATA = "/data";
+    private static final String LOGS = "/var/log/app";
+    private static final String PREVIOUS = NAMES.renewed(RenewedVolumes.EARLIER_RELEASE, LOGS);
 
     private final List<AssignmentBuilder> tasks = new ArrayList<>();
     private WorkerFixture bench;
@@ -89,6 +93,31 @@ class SlotVolumesTest {
 
         assertThat(volumes.read(NAMES.data(1, DATA))).isEqualTo("moved from b");
         assertThat(volumes.read(NAMES.displaced(DATA))).isEqualTo("stale");
+    }
+
+    @Test
+    void aStartFirstRestartKeepsTheFilesOfTheFirstTaskAsThePreviousCopy() throws Exception {
+        String image = bench.engine.image("app:1").orElseThrow().id();
+        String current = NAMES.renewed(RenewedVolumes.release(task("a").build().spec(), image), LOGS);
+        run(task("a"), LOGS, current, Phase.RUNNING);
+        write(current, "first");
+        run(task("b"), LOGS, engineName("b"), Phase.RUNNING);
+        write(engineName("b"), "second");
+        fail("a");
+
+        fail("b");
+        run(task("c"), LOGS, current, Phase.RUNNING);
+
+        assertThat(volumes.read(current)).isEqualTo("second");
+        assertThat(volumes.read(PREVIOUS)).isEqualTo("first");
+    }
+
+    /** Dates the file ahead, because a file system's clock is too coarse to tell it from the image's files. */
+    private void write(String volume, String rows) throws IOException {
+        volumes.write(volume, rows);
+        Files.setLastModifiedTime(
+                Path.of(volumes.find(volume).orElseThrow().mountpoint(), "rows"),
+                FileTime.from(Instant.now().plusSeconds(60)));
     }
 
     private void settle() throws RuntimeFailure {
