@@ -84,6 +84,17 @@ final class RenewedVolumes {
         }
     }
 
+    private static boolean hasServed(Volume volume) {
+        return SlotVolumes.directory(volume)
+                .filter(files -> ServedMark.of(files).exists())
+                .isPresent();
+    }
+
+    /** Whether the previous copy must stay, because a task has served with it, and none has with the other files. */
+    static boolean outranks(VolumeDirectory previous, VolumeDirectory other) throws IOException {
+        return ServedMark.of(previous).exists() && !ServedMark.of(other).exists() && previous.hasFiles();
+    }
+
     /** For a volume that the engine named. The image's files keep their times when the engine copies them. */
     static boolean hasFilesSinceCreation(Volume volume) throws IOException {
         try {
@@ -105,7 +116,7 @@ final class RenewedVolumes {
 
     /**
      * Call this just before a container starts on the volume. Of the copies that other releases have written, it keeps
-     * the latest. Returns a message about that copy, once.
+     * the latest, and the latest with which a task has served. Returns a message about the former, once.
      */
     static Optional<String> beforeStart(SlotVolumes slot, String path, String name) throws RuntimeFailure, IOException {
         var others = new ArrayList<Volume>();
@@ -135,6 +146,12 @@ final class RenewedVolumes {
         others.sort(Comparator.comparing((Volume other) -> reported.getOrDefault(other, Instant.MAX))
                 .thenComparing(Volume::createdAt));
         Volume kept = others.removeLast();
+        if (!hasServed(kept)) {
+            others.reversed().stream()
+                    .filter(RenewedVolumes::hasServed)
+                    .findFirst()
+                    .ifPresent(others::remove);
+        }
         for (Volume older : others) {
             if (slot.engine().mountingContainers(older.name()).stream()
                     .allMatch(user -> user.isTask() && user.ended())) {

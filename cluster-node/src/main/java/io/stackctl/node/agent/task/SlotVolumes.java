@@ -214,8 +214,13 @@ record SlotVolumes(TaskRunnerContext context, EngineVolumes engine, String stack
         VolumeDirectory target = ensure(name);
         String displaced = names().displaced(path);
         if (SlotVolumeNames.isRenewed(name)) {
+            if (name.equals(names().renewed(RenewedVolumes.EARLIER_RELEASE, path))
+                    && RenewedVolumes.outranks(target, source)) {
+                return;
+            }
             keepAsPreviousCopy(name, target, path);
             RenewedVolumes.markWritten(target);
+            ServedMark.of(source).copyTo(ServedMark.of(target));
         } else if (!name.equals(displaced) && target.hasFiles() && mayUse(displaced)) {
             FileSystemCalls.exchange(target.path(), ensure(displaced).path());
         }
@@ -234,9 +239,13 @@ record SlotVolumes(TaskRunnerContext context, EngineVolumes engine, String stack
             return;
         }
         VolumeDirectory copy = ensure(previous);
+        if (RenewedVolumes.outranks(copy, files)) {
+            return;
+        }
         // Cleared first, so that a repeated call finds nothing to swap back.
         copy.clear();
         RenewedVolumes.markWritten(copy);
+        ServedMark.of(files).copyTo(ServedMark.of(copy));
         FileSystemCalls.exchange(files.path(), copy.path());
     }
 

@@ -353,7 +353,11 @@ public final class TaskRunner implements Runnable {
                 if (ProjectLifecycle.applies(instructions.assignment().spec())) {
                     manualStop.forget();
                 }
-                yield runningCheck.run(instructions.assignment(), container);
+                NextStep next = runningCheck.run(instructions.assignment(), container);
+                if (tracker.phase() == Phase.RUNNING) {
+                    storage.markServed(container.health() == ContainerState.Health.HEALTHY);
+                }
+                yield next;
             }
             case EXITED, DEAD -> handleExit(instructions.assignment(), container);
         };
@@ -510,6 +514,9 @@ public final class TaskRunner implements Runnable {
     }
 
     private void report(Status status) {
+        if (status.phase() == Phase.FAILED) {
+            storage.markFailed(inbox.instructions().assignment());
+        }
         if (status.phase().terminal()) {
             storage.end(inbox.instructions().assignment());
             context.images().release(key);

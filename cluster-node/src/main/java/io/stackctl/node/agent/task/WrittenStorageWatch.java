@@ -41,6 +41,11 @@ final class WrittenStorageWatch {
 
     private final TaskRunnerContext context;
     private final List<Candidate> empty = new ArrayList<>();
+
+    /** Those of the volumes that a release may renew. */
+    private final List<ServedMark> marks = new ArrayList<>();
+
+    private boolean marked;
     private final SortedMap<String, String> written = new TreeMap<>();
     private Optional<ContainerState> container = Optional.empty();
 
@@ -73,6 +78,7 @@ final class WrittenStorageWatch {
             return;
         }
         empty.clear();
+        marks.clear();
         for (var mount : started.anonymousVolumes().entrySet()) {
             String name = mount.getValue();
             Optional<Volume> volume = slot.get().engine().find(name).filter(Volume::onNodeDisk);
@@ -80,6 +86,7 @@ final class WrittenStorageWatch {
             if (volume.isEmpty()
                     || SlotVolumeNames.isRenewed(name)
                     || (unnamed && slot.get().isRenewed(started.image(), mount.getKey()))) {
+                volume.flatMap(SlotVolumes::directory).map(ServedMark::of).ifPresent(marks::add);
                 continue;
             }
             SlotVolumes.directory(volume.get())
@@ -130,6 +137,37 @@ final class WrittenStorageWatch {
                 return false; // The task has deleted a directory just now.
             }
         });
+    }
+
+    /** Records beside the renewed volumes that the task serves, so that failed releases do not displace them. */
+    void markServed(boolean healthy) {
+        if (marked || marks.isEmpty()) {
+            return;
+        }
+        try {
+            for (ServedMark mark : marks) {
+                mark.set(healthy, context.clock().instant());
+            }
+            marked = true;
+        } catch (IOException failure) {
+            LOG.warn("cannot mark an anonymous volume as in service yet: {}", failure.getMessage());
+        }
+    }
+
+    /** A task that fails while an update would still monitor it has not served, unless it was healthy. */
+    void markFailed(TaskAssignment task) {
+        if (!marked) {
+            return;
+        }
+        marked = false;
+        try {
+            for (ServedMark mark : marks) {
+                mark.withdrawIfSetAfter(
+                        context.clock().instant().minus(task.spec().update().monitor()));
+            }
+        } catch (IOException failure) {
+            LOG.warn("cannot mark an anonymous volume as out of service: {}", failure.getMessage());
+        }
     }
 
     /** Takes a last look, and gives the data a lasting name. If that fails, the next start or the removal does it. */

@@ -3,10 +3,14 @@ package io.stackctl.node.agent.task;
 import static io.stackctl.node.agent.WorkerFixture.nodeState;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Phase;
 import io.stackctl.e2e.DirectoryVolumes;
 import io.stackctl.fixtures.AssignmentBuilder;
+import io.stackctl.fixtures.Await;
 import io.stackctl.node.agent.WorkerFixture;
+import io.stackctl.node.docker.ContainerState.Health;
+import io.stackctl.node.docker.EngineVolumes.Volume;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.spec.Namespace;
 import io.stackctl.spec.SlotVolumeNames;
@@ -25,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a node keeps of the anonymous volumes of a plain stack's replica. */
 class SlotVolumesTest {
@@ -112,6 +117,79 @@ class SlotVolumesTest {
         assertThat(volumes.read(PREVIOUS)).isEqualTo("first");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void failedReleasesDoNotCostTheLastWorkingReleaseItsCopy(boolean checked) throws IOException {
+        serve("a", release(1), "working");
+
+        for (int number = 2; number <= 5; number++) {
+            var task = task("t" + number);
+            run(checked ? task.checked() : task, LOGS, release(number), checked ? Phase.STARTING : Phase.RUNNING);
+            awaitProcess("t" + number);
+            write(release(number), "failed");
+            fail("t" + number);
+        }
+
+        assertThat(volumes.list()).extracting(Volume::name).containsExactly(release(1), release(4), release(5));
+        assertThat(volumes.read(release(1))).isEqualTo("working");
+    }
+
+    @Test
+    void workingReleasesLeaveOnePreviousCopy() throws IOException {
+        serve("a", release(1), "first");
+        serve("b", release(2), "second");
+        serve("c", release(3), "third");
+
+        assertThat(volumes.list()).extracting(Volume::name).containsExactly(release(2), release(3));
+    }
+
+    @Test
+    void aReleaseThatWasHealthyKeepsItsCopyAlthoughItCrashed() throws IOException {
+        run(task("a").checked(), LOGS, release(1), Phase.STARTING);
+        awaitProcess("a");
+        bench.engine.health("a", Health.HEALTHY, "");
+        bench.await("a", Phase.RUNNING);
+        write(release(1), "working");
+        fail("a");
+        run(task("b"), LOGS, release(2), Phase.RUNNING);
+        write(release(2), "failed");
+        fail("b");
+
+        run(task("c"), LOGS, release(3), Phase.RUNNING);
+
+        assertThat(volumes.read(release(1))).isEqualTo("working");
+    }
+
+    @Test
+    void aFailedTaskDoesNotReplaceThePreviousCopyOfAWorkingOne() throws IOException {
+        run(task("c"), LOGS, release(1), Phase.RUNNING);
+        serve("a", engineName("a"), "working");
+        run(task("b"), LOGS, engineName("b"), Phase.RUNNING);
+        write(engineName("b"), "failed");
+
+        fail("b");
+
+        assertThat(volumes.read(PREVIOUS)).isEqualTo("working");
+    }
+
+    private static String release(int number) {
+        return NAMES.renewed(Integer.toString(number).repeat(SlotVolumeNames.RELEASE_DIGITS), LOGS);
+    }
+
+    /** Runs a task that writes, until it is shut down. */
+    private void serve(String id, String volume, String rows) throws IOException {
+        var task = task(id);
+        run(task, LOGS, volume, Phase.RUNNING);
+        write(volume, rows);
+        task.desired(Desired.SHUTDOWN);
+        assign();
+        bench.await(id, Phase.SHUTDOWN);
+    }
+
+    private void awaitProcess(String task) {
+        Await.until(task + " has started", WorkerFixture.LIMIT, () -> bench.engine.starts(task) == 1);
+    }
+
     /** Dates the file ahead, because a file system's clock is too coarse to tell it from the image's files. */
     private void write(String volume, String rows) throws IOException {
         volumes.write(volume, rows);
@@ -137,10 +215,14 @@ class SlotVolumesTest {
         var _ = volumes.ensure(volume, Map.of(), Map.of());
         bench.engine.giveAnonymousVolumes(id, Map.of(path, volume));
         tasks.add(task);
+        assign();
+        bench.await(id, phase);
+    }
+
+    private void assign() {
         var state = nodeState(++revision);
         tasks.forEach(state::with);
         bench.follow(state);
-        bench.await(id, phase);
     }
 
     private void fail(String task) {
