@@ -75,7 +75,7 @@ final class InputHazards {
     }
 
     /**
-     * Undoing a manual change or a failed release is the way back, so a setting must also differ from that of the last
+     * Undoing a manual change or a failed release is a rollback, so a setting must also differ from that of the last
      * deploy, and after a failure from that of the last settled one.
      */
     private SortedSet<String> changed(ServiceSpec live, ServiceSpec wanted, String name) {
