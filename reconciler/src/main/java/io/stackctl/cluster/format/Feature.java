@@ -93,6 +93,9 @@ public enum Feature {
     /** A stack records how many revisions it keeps. */
     HISTORY_LIMIT(14);
 
+    /** The format of 1.5.0, the oldest release whose daemons and CLIs work with this one. Data of every earlier format still opens. */
+    public static final int MINIMUM_FORMAT = 13;
+
     private final int format;
 
     Feature(int format) {
