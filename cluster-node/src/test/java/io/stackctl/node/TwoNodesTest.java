@@ -8,6 +8,7 @@ import io.grpc.StatusException;
 import io.stackctl.cluster.AttachedContainer;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterId;
+import io.stackctl.cluster.ClusterSettings;
 import io.stackctl.cluster.DataPath;
 import io.stackctl.cluster.Network;
 import io.stackctl.cluster.NetworkId;
@@ -125,7 +126,10 @@ class TwoNodesTest {
                         5,
                         Duration.ofSeconds(5),
                         trust,
-                        Optional.empty()),
+                        Optional.empty(),
+                        ClusterSettings.DATA_PATH_PORT,
+                        ClusterSettings.DATA_PATH_RANGE,
+                        0),
                 LIMIT);
         port = NodePort.open(
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
@@ -151,7 +155,10 @@ class TwoNodesTest {
                 token,
                 NodeAvailabilityMessage.NODE_AVAILABILITY_ACTIVE,
                 "host-b",
-                ":7946");
+                ":7946",
+                Optional.empty(),
+                "",
+                List.of());
         return new JoinClient(loops, InstantSource.system())
                 .join(request, List.of(new PeerAddress("127.0.0.1", 1), address));
     }
@@ -167,7 +174,10 @@ class TwoNodesTest {
                 Optional.empty(),
                 Instant.EPOCH,
                 false,
-                Optional.of(new Vxlan(Vxlan.FIRST, 1450)));
+                Optional.of(new Vxlan(Vxlan.FIRST, 1450, false)),
+                Immutable.emptyMap(),
+                Optional.empty(),
+                false);
         var container = new AttachedContainer(
                 network.id(), Ipv4Address.parse("10.20.0.9").orElseThrow(), List.of());
         synchronized (store) {
@@ -185,7 +195,8 @@ class TwoNodesTest {
                     List.of(
                             new Change.PutSettings(state.settings().withFormat(Feature.HAZARDS.format())),
                             new Change.PutNetwork(network),
-                            new Change.PutNode(node(MANAGER).with(description, state.at())))));
+                            new Change.PutNode(node(MANAGER).with(description, state.at()))),
+                    List.of()));
             store.lead();
         }
     }
@@ -196,7 +207,15 @@ class TwoNodesTest {
     }
 
     private NodeId joinAsADaemon(List<String> accepted) throws Exception {
-        var config = new NodeConfig(directory, directory, directory.resolve("socket"), "", Optional.empty());
+        var config = new NodeConfig(
+                directory,
+                directory,
+                directory.resolve("socket"),
+                "",
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                false);
         var request = JoinClusterRequest.newBuilder()
                 .setToken(JoinToken.of(trust, Node.Role.WORKER).text())
                 .addManagers(address.toString())
@@ -244,11 +263,12 @@ class TwoNodesTest {
         var id = new RequestId("create");
         var spec = networkSpec("db", Map.of());
 
-        assertThat(plan(new NetworkRequests.Create(id, spec)).toString())
+        assertThat(plan(new NetworkRequests.Create(id, spec, Consent.NONE)).toString())
                 .contains("add the network label: io.stackctl.accept=expose:db");
         assertThat(plan(new NetworkRequests.Create(id, spec, new Consent(List.of("expose:db"), ""))))
                 .isInstanceOf(Request.Planned.Accepted.class);
-        assertThat(plan(new NetworkRequests.Create(id, networkSpec("db", Map.of(Consent.LABEL, "expose:db")))))
+        assertThat(plan(new NetworkRequests.Create(
+                        id, networkSpec("db", Map.of(Consent.LABEL, "expose:db")), Consent.NONE)))
                 .isInstanceOf(Request.Planned.Accepted.class);
     }
 
@@ -370,7 +390,10 @@ class TwoNodesTest {
                 token(Node.Role.WORKER),
                 NodeAvailabilityMessage.NODE_AVAILABILITY_ACTIVE,
                 "host-b",
-                ":7946");
+                ":7946",
+                Optional.empty(),
+                "",
+                List.of());
         InstantSource ahead = () -> Instant.now().plus(Duration.ofHours(2));
         assertThatThrownBy(() -> new JoinClient(loops, ahead).join(request, List.of(address)))
                 .hasMessageMatching(
@@ -410,7 +433,10 @@ class TwoNodesTest {
                     token(Node.Role.WORKER),
                     NodeAvailabilityMessage.NODE_AVAILABILITY_ACTIVE,
                     "host-b",
-                    ":7946");
+                    ":7946",
+                    Optional.empty(),
+                    "",
+                    List.of());
             return new JoinClient(loops, InstantSource.system()).join(parameters, List.of(relay.address()));
         }
     }

@@ -29,9 +29,6 @@ public final class EnvFile {
      * @param number the 1-based line number
      */
     public record Line(String name, Optional<String> value, int number) {
-        public Line(String name, Optional<String> value) {
-            this(name, value, 0);
-        }
 
         @Override
         public String toString() {

@@ -4,34 +4,20 @@ import io.stackctl.diagnostic.Diagnostic;
 
 /** Selects the rules for reading compose files where stackctl and Docker differ. */
 public enum Reading {
-    /** @deprecated Use {@link #STACKCTL}. */
-    @Deprecated
-    OURS,
-
-    /** @deprecated Use {@link #DOCKER_STACK}. */
-    @Deprecated
-    PEER,
-
-    /** stackctl's rules, but following {@code docker compose} where its behavior differs from {@code docker stack}. */
-    PROJECT,
-
-    /** @deprecated Use {@link #STACKCTL_WITH_BUILDS}. */
-    @Deprecated
-    OURS_WITH_BUILDS;
-
-    // These are aliases, because renaming a released enum constant would break its users' switches.
-
     /** stackctl's rules: report errors that the cluster would reject, and apply keys that Docker drops. */
-    public static final Reading STACKCTL = OURS;
+    STACKCTL,
 
     /**
      * The rules of Docker's own {@code docker stack} command. Values that it passes to the manager without validation
      * are not validated here either.
      */
-    public static final Reading DOCKER_STACK = PEER;
+    DOCKER_STACK,
+
+    /** stackctl's rules, but following {@code docker compose} where its behavior differs from {@code docker stack}. */
+    PROJECT,
 
     /** Like {@link #STACKCTL}, but builds the images of services that have a {@code build} key. */
-    public static final Reading STACKCTL_WITH_BUILDS = OURS_WITH_BUILDS;
+    STACKCTL_WITH_BUILDS;
 
     /** Reduces an error that {@code docker stack} overlooks to a warning, if its rules apply. */
     Diagnostic toleratedByDocker(Diagnostic error) {

@@ -103,10 +103,4 @@ public record Diagnostic(
         order = order != 0 ? order : code.compareTo(other.code);
         return order != 0 ? order : message.compareTo(other.message);
     }
-
-    /** @deprecated Use {@link #withoutPosition}. */
-    @Deprecated
-    public static Diagnostic nowhere(Code code, String message) {
-        return withoutPosition(code, message);
-    }
 }

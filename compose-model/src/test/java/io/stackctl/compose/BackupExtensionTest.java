@@ -34,7 +34,7 @@ class BackupExtensionTest {
     private static final String DATA = BackupPolicy.VOLUME_LABEL + "demo_data";
 
     @ParameterizedTest
-    @EnumSource(names = {"OURS", "PROJECT"})
+    @EnumSource(names = {"STACKCTL", "PROJECT"})
     void policiesBecomeServiceLabels(Reading reading) {
         var services = services(reading, FILE);
 
@@ -58,7 +58,7 @@ class BackupExtensionTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"OURS", "PROJECT"})
+    @EnumSource(names = {"STACKCTL", "PROJECT"})
     void aLaterFileReplacesAWholePolicy(Reading reading) {
         var override = """
                 services: {db: {x-backup: {schedule: "@weekly", keep: {last: 1}, command: a | b}}}

@@ -112,7 +112,7 @@ class IgnoredExtensionsTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"OURS", "PROJECT"})
+    @EnumSource(names = {"STACKCTL", "PROJECT"})
     void aMisplacedKeyIsReportedOnceAndIsAnErrorOnlyWhereAnyCustomKeyIs(Reading reading) {
         Set<String> keys = keys();
         for (Place place : places().stream().filter(one -> isRead(one, reading)).toList()) {

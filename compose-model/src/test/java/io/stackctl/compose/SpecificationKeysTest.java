@@ -99,7 +99,9 @@ class SpecificationKeysTest {
                                 Optional.of("private"),
                                 Optional.of("host")),
                         Optional.of("/batch"),
-                        Optional.of("runsc")));
+                        Optional.of("runsc"),
+                        List.of(),
+                        Optional.empty()));
     }
 
     @Test

@@ -32,7 +32,7 @@ class StandbyExtensionTest {
     private static final String DATA = StandbyPolicy.LABEL + "/data";
 
     @ParameterizedTest
-    @EnumSource(names = {"OURS", "PROJECT"})
+    @EnumSource(names = {"STACKCTL", "PROJECT"})
     void policiesBecomeServiceLabels(Reading reading) {
         var services = services(reading, FILE);
 
@@ -68,7 +68,7 @@ class StandbyExtensionTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"OURS", "PROJECT"})
+    @EnumSource(names = {"STACKCTL", "PROJECT"})
     void aLaterFileReplacesAWholePolicy(Reading reading) {
         assertThat(services(reading, FILE, "volumes: {data: {x-standby: {}}}")
                         .getFirst()

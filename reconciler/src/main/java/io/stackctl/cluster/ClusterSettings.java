@@ -35,7 +35,6 @@ import java.util.TreeMap;
  * @param cleansImages whether a node that is low on disk space removes the unused images that it pulled
  * @param backupLines separates this cluster's backups from those of its copies and of deleted volumes
  */
-@SuppressWarnings("exports")
 public record ClusterSettings(
         Optional<ClusterId> id,
         int format,
@@ -99,105 +98,6 @@ public record ClusterSettings(
         return wireguardPort == usualWireguardPort(dataPathPort) ? 0 : wireguardPort;
     }
 
-    /** Creates the settings of a cluster that has one line of backups. */
-    public ClusterSettings(
-            Optional<ClusterId> id,
-            int format,
-            int taskHistory,
-            List<Subnet> addressPools,
-            int poolPrefix,
-            Optional<Subnet> lastSubnet,
-            Duration nodeDownAfter,
-            Optional<Bytes> contentKey,
-            SortedMap<NodeId, Instant> removedNodes,
-            int dataPathPort,
-            Subnet dataPathRange,
-            int wireguardPort,
-            boolean waitsForVolumes,
-            boolean rotatesLogs,
-            boolean cleansImages) {
-        this(
-                id,
-                format,
-                taskHistory,
-                addressPools,
-                poolPrefix,
-                lastSubnet,
-                nodeDownAfter,
-                contentKey,
-                removedNodes,
-                dataPathPort,
-                dataPathRange,
-                wireguardPort,
-                waitsForVolumes,
-                rotatesLogs,
-                cleansImages,
-                BackupLines.NONE);
-    }
-
-    /** Creates settings without log rotation and image cleanup. */
-    public ClusterSettings(
-            Optional<ClusterId> id,
-            int format,
-            int taskHistory,
-            List<Subnet> addressPools,
-            int poolPrefix,
-            Optional<Subnet> lastSubnet,
-            Duration nodeDownAfter,
-            Optional<Bytes> contentKey,
-            SortedMap<NodeId, Instant> removedNodes,
-            int dataPathPort,
-            Subnet dataPathRange,
-            int wireguardPort,
-            boolean waitsForVolumes) {
-        this(
-                id,
-                format,
-                taskHistory,
-                addressPools,
-                poolPrefix,
-                lastSubnet,
-                nodeDownAfter,
-                contentKey,
-                removedNodes,
-                dataPathPort,
-                dataPathRange,
-                wireguardPort,
-                waitsForVolumes,
-                false,
-                false);
-    }
-
-    /** Creates settings with volume failover: {@link #waitsForVolumes} is false. */
-    public ClusterSettings(
-            Optional<ClusterId> id,
-            int format,
-            int taskHistory,
-            List<Subnet> addressPools,
-            int poolPrefix,
-            Optional<Subnet> lastSubnet,
-            Duration nodeDownAfter,
-            Optional<Bytes> contentKey,
-            SortedMap<NodeId, Instant> removedNodes,
-            int dataPathPort,
-            Subnet dataPathRange,
-            int wireguardPort) {
-        this(
-                id,
-                format,
-                taskHistory,
-                addressPools,
-                poolPrefix,
-                lastSubnet,
-                nodeDownAfter,
-                contentKey,
-                removedNodes,
-                dataPathPort,
-                dataPathRange,
-                wireguardPort,
-                false);
-    }
-
     /** Creates settings with no removed nodes. */
     public ClusterSettings(
             Optional<ClusterId> id,
@@ -217,60 +117,14 @@ public record ClusterSettings(
                 lastSubnet,
                 nodeDownAfter,
                 contentKey,
-                Immutable.emptyMap());
-    }
-
-    /** Creates settings with Docker's data path port. */
-    public ClusterSettings(
-            Optional<ClusterId> id,
-            int format,
-            int taskHistory,
-            List<Subnet> addressPools,
-            int poolPrefix,
-            Optional<Subnet> lastSubnet,
-            Duration nodeDownAfter,
-            Optional<Bytes> contentKey,
-            SortedMap<NodeId, Instant> removedNodes) {
-        this(
-                id,
-                format,
-                taskHistory,
-                addressPools,
-                poolPrefix,
-                lastSubnet,
-                nodeDownAfter,
-                contentKey,
-                removedNodes,
+                Immutable.emptyMap(),
                 DATA_PATH_PORT,
-                DATA_PATH_RANGE);
-    }
-
-    /** Creates settings with the default WireGuard port. */
-    public ClusterSettings(
-            Optional<ClusterId> id,
-            int format,
-            int taskHistory,
-            List<Subnet> addressPools,
-            int poolPrefix,
-            Optional<Subnet> lastSubnet,
-            Duration nodeDownAfter,
-            Optional<Bytes> contentKey,
-            SortedMap<NodeId, Instant> removedNodes,
-            int dataPathPort,
-            Subnet dataPathRange) {
-        this(
-                id,
-                format,
-                taskHistory,
-                addressPools,
-                poolPrefix,
-                lastSubnet,
-                nodeDownAfter,
-                contentKey,
-                removedNodes,
-                dataPathPort,
-                dataPathRange,
-                WIREGUARD_PORT);
+                DATA_PATH_RANGE,
+                WIREGUARD_PORT,
+                false,
+                false,
+                false,
+                BackupLines.NONE);
     }
 
     /** Whether networks can span nodes. Requires a log format in which every manager can store the necessary state. */
@@ -384,11 +238,5 @@ public record ClusterSettings(
             remaining.values().remove(Collections.min(remaining.values()));
         }
         return ClusterSettingsCopy.of(this).removedNodes(remaining).build();
-    }
-
-    /** @deprecated Use {@link #supportsMultiNodeNetworks}. */
-    @Deprecated
-    public boolean joinsNodes() {
-        return supportsMultiNodeNetworks();
     }
 }

@@ -48,84 +48,6 @@ public record ClusterState(
         configs = configs.indexed(ContentIndex.CONFIGS);
     }
 
-    /** A state without webhooks and backups. */
-    public ClusterState(
-            Revision revision,
-            Instant at,
-            ClusterSettings settings,
-            Table<NodeId, Node> nodes,
-            Table<StackId, Stack> stacks,
-            Table<ServiceId, Service> services,
-            Table<SpecKey, ServiceSpec> specs,
-            TaskTable tasks,
-            Table<NetworkId, Network> networks,
-            Table<SecretId, StoredSecret> secrets,
-            Table<ConfigId, StoredConfig> configs,
-            Table<ServiceId, ServiceLogins> logins,
-            Answers requests,
-            Optional<Trust> trust,
-            Table<Workload, Quarantine> quarantines,
-            Table<String, LocalVolume> volumes,
-            Table<String, StoredImage> images) {
-        this(
-                revision,
-                at,
-                settings,
-                nodes,
-                stacks,
-                services,
-                specs,
-                tasks,
-                networks,
-                secrets,
-                configs,
-                logins,
-                requests,
-                trust,
-                quarantines,
-                volumes,
-                images,
-                Table.empty(),
-                Table.empty(),
-                Table.empty());
-    }
-
-    /** A state without quarantines, volumes and images. */
-    public ClusterState(
-            Revision revision,
-            Instant at,
-            ClusterSettings settings,
-            Table<NodeId, Node> nodes,
-            Table<StackId, Stack> stacks,
-            Table<ServiceId, Service> services,
-            Table<SpecKey, ServiceSpec> specs,
-            TaskTable tasks,
-            Table<NetworkId, Network> networks,
-            Table<SecretId, StoredSecret> secrets,
-            Table<ConfigId, StoredConfig> configs,
-            Table<ServiceId, ServiceLogins> logins,
-            Answers requests,
-            Optional<Trust> trust) {
-        this(
-                revision,
-                at,
-                settings,
-                nodes,
-                stacks,
-                services,
-                specs,
-                tasks,
-                networks,
-                secrets,
-                configs,
-                logins,
-                requests,
-                trust,
-                Table.empty(),
-                Table.empty(),
-                Table.empty());
-    }
-
     public static final ClusterState EMPTY = new ClusterState(
             Revision.ZERO,
             Instant.EPOCH,
@@ -140,7 +62,13 @@ public record ClusterState(
             Table.empty(),
             Table.empty(),
             Answers.NONE,
-            Optional.empty());
+            Optional.empty(),
+            Table.empty(),
+            Table.empty(),
+            Table.empty(),
+            Table.empty(),
+            Table.empty(),
+            Table.empty());
 
     /**
      * The precedence that a state gains for each manager dropped in a recovery from a loss of quorum. It exceeds the

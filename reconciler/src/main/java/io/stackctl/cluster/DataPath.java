@@ -25,16 +25,9 @@ public record DataPath(
         boolean ipv6,
         String ipv6Obstacle,
         boolean bypassChosen) {
-    public DataPath(String address, int mtu, String ports, String filter, String wireguardKey) {
-        this(address, mtu, ports, filter, wireguardKey, false, "", false);
-    }
-
-    public DataPath(String address, int mtu, String ports, String filter) {
-        this(address, mtu, ports, filter, "");
-    }
 
     public DataPath(String address, int mtu) {
-        this(address, mtu, "", "");
+        this(address, mtu, "", "", "", false, "", false);
     }
 
     public DataPath with(String newPorts, String newFilter) {

@@ -16,15 +16,4 @@ public record Due(Instant at, String cronWithZone, Optional<Instant> lastRun) {
 
     /** The first log format that stores {@link #lastRun}. */
     public static final int LAST_RUN_FORMAT = 8;
-
-    /** For a schedule whose last run is unknown. */
-    public Due(Instant at, String cronWithZone) {
-        this(at, cronWithZone, Optional.empty());
-    }
-
-    /** @deprecated Use {@link #cronWithZone}. */
-    @Deprecated
-    public String timetable() {
-        return cronWithZone;
-    }
 }

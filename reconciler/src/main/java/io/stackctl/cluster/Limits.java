@@ -84,10 +84,6 @@ public final class Limits {
 
     public static final Duration RESTART_DELAY_MOST = Duration.ofMinutes(5);
 
-    /** @deprecated A rollout uses {@link #RESTARTS_AT_POLICY_DELAY} instead. */
-    @Deprecated
-    public static final int CRASH_LOOP = 8;
-
     /** A task that runs this long resets the count of consecutive restarts. */
     public static final Duration RESTARTS_FORGIVEN_AFTER = Duration.ofMinutes(10);
 

@@ -24,7 +24,6 @@ import java.util.TreeSet;
  * @param restores the unfinished restores from a backup, at most one per copy
  * @param standby internal; present if the volume has or needs a standby
  */
-@SuppressWarnings("exports")
 public record LocalVolume(
         String name,
         SortedMap<NodeId, Copy> copies,
@@ -113,26 +112,16 @@ public record LocalVolume(
         copies = Immutable.sorted((Map<NodeId, Copy>) copies);
     }
 
-    /** Creates a record without a standby. */
-    public LocalVolume(
-            String name,
-            SortedMap<NodeId, Copy> copies,
-            Table<Claim, NodeId> claims,
-            Optional<Transfer> transfer,
-            Optional<String> owner,
-            List<Restore> restores) {
-        this(name, copies, claims, transfer, owner, restores, Optional.empty());
-    }
-
-    /** Creates a record without an owner or restores. */
-    public LocalVolume(
-            String name, SortedMap<NodeId, Copy> copies, Table<Claim, NodeId> claims, Optional<Transfer> transfer) {
-        this(name, copies, claims, transfer, Optional.empty(), List.of());
-    }
-
     /** A volume that is on no node yet. */
     public static LocalVolume named(String name) {
-        return new LocalVolume(name, Immutable.emptyMap(), Table.empty(), Optional.empty());
+        return new LocalVolume(
+                name,
+                Immutable.emptyMap(),
+                Table.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                Optional.empty());
     }
 
     /** The nodes with a current copy. */

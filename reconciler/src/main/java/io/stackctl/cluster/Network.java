@@ -43,34 +43,6 @@ public record Network(
         ranges = Immutable.sorted((Map<NodeId, Subnet>) ranges);
     }
 
-    /** Creates an IPv4-only network. */
-    public Network(
-            NetworkId id,
-            Optional<StackId> stack,
-            NetworkSpec spec,
-            Optional<Subnet> subnet,
-            SortedMap<NodeId, Ipv4Address> gateways,
-            Optional<Ipv4Address> lastGiven,
-            Instant createdAt,
-            boolean removing,
-            Optional<Vxlan> vxlan,
-            SortedMap<NodeId, Subnet> ranges) {
-        this(id, stack, spec, subnet, gateways, lastGiven, createdAt, removing, vxlan, ranges, Optional.empty(), false);
-    }
-
-    public Network(
-            NetworkId id,
-            Optional<StackId> stack,
-            NetworkSpec spec,
-            Optional<Subnet> subnet,
-            SortedMap<NodeId, Ipv4Address> gateways,
-            Optional<Ipv4Address> lastGiven,
-            Instant createdAt,
-            boolean removing,
-            Optional<Vxlan> vxlan) {
-        this(id, stack, spec, subnet, gateways, lastGiven, createdAt, removing, vxlan, Immutable.emptyMap());
-    }
-
     /** Creates a network that is local to one node until the allocator assigns it a VXLAN. */
     public Network(
             NetworkId id,
@@ -81,7 +53,19 @@ public record Network(
             Optional<Ipv4Address> lastGiven,
             Instant createdAt,
             boolean removing) {
-        this(id, stack, spec, subnet, gateways, lastGiven, createdAt, removing, Optional.empty());
+        this(
+                id,
+                stack,
+                spec,
+                subnet,
+                gateways,
+                lastGiven,
+                createdAt,
+                removing,
+                Optional.empty(),
+                Immutable.emptyMap(),
+                Optional.empty(),
+                false);
     }
 
     public String name() {
@@ -125,11 +109,5 @@ public record Network(
 
     public Network with(Ipv6Subnet allocated) {
         return NetworkCopy.of(this).ipv6(Optional.of(allocated)).build();
-    }
-
-    /** @deprecated Use {@link #markedForRemoval}. */
-    @Deprecated
-    public Network onTheWayOut() {
-        return markedForRemoval();
     }
 }

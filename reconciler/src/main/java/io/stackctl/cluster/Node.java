@@ -41,32 +41,6 @@ public record Node(
         conditions = List.copyOf(conditions);
     }
 
-    /** Creates a node without conditions. */
-    public Node(
-            NodeId id,
-            int incarnation,
-            Role role,
-            Availability availability,
-            SortedMap<String, String> labels,
-            Description description,
-            NodeStatus status,
-            Instant createdAt,
-            Instant updatedAt,
-            Optional<Ipv4Address> transit) {
-        this(
-                id,
-                incarnation,
-                role,
-                availability,
-                labels,
-                description,
-                status,
-                createdAt,
-                updatedAt,
-                transit,
-                List.of());
-    }
-
     /** Creates a node without a transit address. */
     public Node(
             NodeId id,
@@ -78,7 +52,18 @@ public record Node(
             NodeStatus status,
             Instant createdAt,
             Instant updatedAt) {
-        this(id, incarnation, role, availability, labels, description, status, createdAt, updatedAt, Optional.empty());
+        this(
+                id,
+                incarnation,
+                role,
+                availability,
+                labels,
+                description,
+                status,
+                createdAt,
+                updatedAt,
+                Optional.empty(),
+                List.of());
     }
 
     public Node with(Ipv4Address transitAddress) {
@@ -114,7 +99,6 @@ public record Node(
      *     down, until which failovers wait because its host still responds; empty once it has reconnected
      * @param sync internal; use {@link Lag#of}
      */
-    @SuppressWarnings("exports")
     public record NodeStatus(State state, String message, String address, Optional<Instant> backBy, SyncState sync) {
         /** Creates a status whose sync state is the one that {@code message} stood for before log format 9. */
         public NodeStatus(State state, String message, String address, Optional<Instant> backBy) {
@@ -175,131 +159,22 @@ public record Node(
                 long memoryBytes,
                 SortedMap<String, Long> generic,
                 int maxLogFormat,
-                Optional<Engine> engine,
-                long heapBytes,
-                Optional<DataPath> dataPath,
-                boolean serviceAddresses,
-                HostNetworks networks,
-                List<AttachedContainer> attached,
-                String syncError) {
-            this(
-                    hostname,
-                    platform,
-                    nanoCpus,
-                    memoryBytes,
-                    generic,
-                    maxLogFormat,
-                    engine,
-                    heapBytes,
-                    dataPath,
-                    serviceAddresses,
-                    networks,
-                    attached,
-                    syncError,
-                    "");
-        }
-
-        public Description(
-                String hostname,
-                Platform platform,
-                long nanoCpus,
-                long memoryBytes,
-                SortedMap<String, Long> generic,
-                int maxLogFormat,
-                Optional<Engine> engine,
-                long heapBytes,
-                Optional<DataPath> dataPath,
-                boolean serviceAddresses,
-                HostNetworks networks,
-                List<AttachedContainer> attached) {
-            this(
-                    hostname,
-                    platform,
-                    nanoCpus,
-                    memoryBytes,
-                    generic,
-                    maxLogFormat,
-                    engine,
-                    heapBytes,
-                    dataPath,
-                    serviceAddresses,
-                    networks,
-                    attached,
-                    "");
-        }
-
-        public Description(
-                String hostname,
-                Platform platform,
-                long nanoCpus,
-                long memoryBytes,
-                SortedMap<String, Long> generic,
-                int maxLogFormat,
-                Optional<Engine> engine,
-                long heapBytes,
-                Optional<DataPath> dataPath,
-                boolean serviceAddresses,
-                HostNetworks networks) {
-            this(
-                    hostname,
-                    platform,
-                    nanoCpus,
-                    memoryBytes,
-                    generic,
-                    maxLogFormat,
-                    engine,
-                    heapBytes,
-                    dataPath,
-                    serviceAddresses,
-                    networks,
-                    List.of());
-        }
-
-        public Description(
-                String hostname,
-                Platform platform,
-                long nanoCpus,
-                long memoryBytes,
-                SortedMap<String, Long> generic,
-                int maxLogFormat,
-                Optional<Engine> engine,
-                long heapBytes,
-                Optional<DataPath> dataPath) {
-            this(
-                    hostname,
-                    platform,
-                    nanoCpus,
-                    memoryBytes,
-                    generic,
-                    maxLogFormat,
-                    engine,
-                    heapBytes,
-                    dataPath,
-                    false,
-                    HostNetworks.NONE);
-        }
-
-        public Description(
-                String hostname,
-                Platform platform,
-                long nanoCpus,
-                long memoryBytes,
-                SortedMap<String, Long> generic,
-                int maxLogFormat,
-                Optional<Engine> engine,
-                long heapBytes) {
-            this(hostname, platform, nanoCpus, memoryBytes, generic, maxLogFormat, engine, heapBytes, Optional.empty());
-        }
-
-        public Description(
-                String hostname,
-                Platform platform,
-                long nanoCpus,
-                long memoryBytes,
-                SortedMap<String, Long> generic,
-                int maxLogFormat,
                 Optional<Engine> engine) {
-            this(hostname, platform, nanoCpus, memoryBytes, generic, maxLogFormat, engine, 0);
+            this(
+                    hostname,
+                    platform,
+                    nanoCpus,
+                    memoryBytes,
+                    generic,
+                    maxLogFormat,
+                    engine,
+                    0,
+                    Optional.empty(),
+                    false,
+                    HostNetworks.NONE,
+                    List.of(),
+                    "",
+                    "");
         }
 
         public Description withHeap(long bytes) {
@@ -330,12 +205,6 @@ public record Node(
         public Description withVersion(String daemonVersion) {
             return NodeDescriptionCopy.of(this).version(daemonVersion).build();
         }
-
-        /** @deprecated Use {@link #maxLogFormat}. */
-        @Deprecated
-        public int formats() {
-            return maxLogFormat;
-        }
     }
 
     /**
@@ -352,11 +221,6 @@ public record Node(
             labels = Immutable.sorted((Map<String, String>) labels);
             plugins = List.copyOf(plugins);
             sharedVolumes = List.copyOf(sharedVolumes);
-        }
-
-        /** Creates an engine all of whose volumes are on the node's disk. */
-        public Engine(String version, String apiVersion, SortedMap<String, String> labels, List<String> plugins) {
-            this(version, apiVersion, labels, plugins, List.of());
         }
     }
 
@@ -443,11 +307,5 @@ public record Node(
 
     public Node withConditions(List<NodeCondition> other, Instant at) {
         return NodeCopy.of(this).updatedAt(at).conditions(other).build();
-    }
-
-    /** @deprecated Use {@link #isOutOfSync}. */
-    @Deprecated
-    public boolean behind() {
-        return isOutOfSync();
     }
 }

@@ -1,12 +1,10 @@
 package io.stackctl.cluster;
 
-import io.stackctl.cluster.reason.LegacyText;
 import io.stackctl.cluster.reason.RolloutCause;
 import java.time.Instant;
 import java.util.Optional;
 
 /** The state of a service's rollout. The updater keeps all of its state here or on the tasks, none in memory. */
-@SuppressWarnings("exports")
 public sealed interface Progress {
     /** No rollout is in progress. Current and new tasks use the service's spec version. */
     record Settled() implements Progress {}
@@ -21,10 +19,6 @@ public sealed interface Progress {
      */
     record Rolling(Direction direction, Instant startedAt, Birth startPosition, Optional<RolloutCause> cause, int slots)
             implements Progress {
-        /** Creates a rollout whose cause is decoded from a status message. */
-        public Rolling(Direction direction, Instant startedAt, Birth startPosition, int slots, Optional<String> why) {
-            this(direction, startedAt, startPosition, why.map(LegacyText::rolloutCause), slots);
-        }
 
         /** The status message of a rollback. */
         public Optional<String> why() {
@@ -37,12 +31,6 @@ public sealed interface Progress {
          */
         public Rolling goingOn(int slotCount) {
             return new Rolling(Direction.FORWARD, startedAt, startPosition, Optional.empty(), slotCount);
-        }
-
-        /** @deprecated Use {@link #startPosition}. */
-        @Deprecated
-        public Birth born() {
-            return startPosition;
         }
     }
 
@@ -57,25 +45,9 @@ public sealed interface Progress {
             this(direction, cause, at, false);
         }
 
-        /** Creates a pause whose cause is decoded from a status message. */
-        public Paused(Direction direction, String why, Instant at, boolean userRequested) {
-            this(direction, LegacyText.rolloutCause(why), at, userRequested);
-        }
-
-        /** Creates a pause caused by a failure, which is decoded from a status message. */
-        public Paused(Direction direction, String why, Instant at) {
-            this(direction, why, at, false);
-        }
-
         /** The status message. */
         public String why() {
             return cause.text();
-        }
-
-        /** @deprecated Use {@link #userRequested}. */
-        @Deprecated
-        public boolean asked() {
-            return userRequested;
         }
     }
 
@@ -83,11 +55,6 @@ public sealed interface Progress {
     record RolledBack(RolloutCause cause, Instant at) implements Progress {
         /** The suffix of the status message when a user requested the rollback. Use {@link #failed} to test for that. */
         public static final String ON_REQUEST = " on request";
-
-        /** Creates a completed rollback whose cause is decoded from a status message. */
-        public RolledBack(String why, Instant at) {
-            this(LegacyText.rolloutCause(why), at);
-        }
 
         /** The status message. */
         public String why() {

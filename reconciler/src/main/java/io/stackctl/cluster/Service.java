@@ -58,40 +58,6 @@ public record Service(
                 : canary;
     }
 
-    /** Creates a service that is not stopped and has no canary. */
-    public Service(
-            ServiceId id,
-            Optional<StackId> stack,
-            String name,
-            SpecVersion version,
-            Optional<SpecVersion> previous,
-            Progress progress,
-            List<PortSpec> ports,
-            Instant createdAt,
-            Instant updatedAt,
-            boolean removing,
-            SortedMap<NetworkId, Ipv4Address> addresses,
-            List<TransitPort> transit) {
-        this(
-                id,
-                stack,
-                name,
-                version,
-                previous,
-                progress,
-                ports,
-                createdAt,
-                updatedAt,
-                removing,
-                addresses,
-                transit,
-                false,
-                Optional.empty(),
-                false,
-                Optional.empty(),
-                StopCause.BY_USER);
-    }
-
     /** Creates a service that has no virtual IPs yet. */
     public Service(
             ServiceId id,
@@ -116,7 +82,12 @@ public record Service(
                 updatedAt,
                 removing,
                 Immutable.emptyMap(),
-                List.of());
+                List.of(),
+                false,
+                Optional.empty(),
+                false,
+                Optional.empty(),
+                StopCause.BY_USER);
     }
 
     public SpecKey spec() {
@@ -236,11 +207,5 @@ public record Service(
                 .updatedAt(at)
                 .removing(true)
                 .build();
-    }
-
-    /** @deprecated Use {@link #markedForRemoval}. */
-    @Deprecated
-    public Service onTheWayOut(Instant at) {
-        return markedForRemoval(at);
     }
 }

@@ -14,9 +14,6 @@ public sealed interface Serving {
      *     apply this revision before other nodes forward any. {@link Revision#ZERO} until the task is about to serve
      */
     record Pending(Revision since) implements Serving {
-        public Pending() {
-            this(Revision.ZERO);
-        }
 
         /** Whether the task is about to serve, and waits for its own node to apply revision {@link #since}. */
         public boolean entering() {
@@ -48,6 +45,6 @@ public sealed interface Serving {
     /** No traffic reaches the task. Only in this state may it be stopped. */
     record Out() implements Serving {}
 
-    Serving PENDING = new Pending();
+    Serving PENDING = new Pending(Revision.ZERO);
     Serving OUT = new Out();
 }

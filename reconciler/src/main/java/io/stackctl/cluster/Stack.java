@@ -74,10 +74,4 @@ public record Stack(
     public Stack markedForRemoval() {
         return StackCopy.of(this).removing(true).build();
     }
-
-    /** @deprecated Use {@link #markedForRemoval}. */
-    @Deprecated
-    public Stack onTheWayOut() {
-        return markedForRemoval();
-    }
 }

@@ -1,7 +1,6 @@
 package io.stackctl.cluster;
 
 import io.stackctl.cluster.copy.StackRevisionCopy;
-import io.stackctl.cluster.reason.LegacyText;
 import io.stackctl.cluster.reason.RevisionOrigin;
 import io.stackctl.spec.Immutable;
 import java.time.Instant;
@@ -22,11 +21,10 @@ import java.util.SortedMap;
  *     format 7
  * @param deadline for a project, when the latest deploy of this revision times out; empty if no client waits for the
  *     deploy
- * @param origin internal; constructors without it decode it from the message, as versions before log format 9 did
+ * @param origin what created the revision
  * @param inputs what was read to deploy each service, by short service name; a service has no entry if no client has
  *     reported that
  */
-@SuppressWarnings("exports")
 public record StackRevision(
         long number,
         Instant at,
@@ -87,139 +85,6 @@ public record StackRevision(
         return RevisionServices.of(services).key(service);
     }
 
-    /** Creates a revision without an explicit origin. */
-    public StackRevision(
-            long number,
-            Instant at,
-            String author,
-            String message,
-            Optional<String> gitRevision,
-            Optional<Long> restores,
-            SortedMap<String, SpecKey> services,
-            List<NetworkId> networks,
-            List<SecretId> secrets,
-            List<ConfigId> configs,
-            Result result,
-            Optional<OnFailure> onFailure,
-            Optional<Rest> rest,
-            String caller,
-            Optional<Instant> deadline) {
-        this(
-                number,
-                at,
-                author,
-                message,
-                gitRevision,
-                restores,
-                services,
-                networks,
-                secrets,
-                configs,
-                result,
-                onFailure,
-                rest,
-                caller,
-                deadline,
-                LegacyText.revisionOrigin(number, message, restores.isPresent()),
-                Immutable.emptyMap());
-    }
-
-    /** Creates a revision without a deadline. */
-    public StackRevision(
-            long number,
-            Instant at,
-            String author,
-            String message,
-            Optional<String> gitRevision,
-            Optional<Long> restores,
-            SortedMap<String, SpecKey> services,
-            List<NetworkId> networks,
-            List<SecretId> secrets,
-            List<ConfigId> configs,
-            Result result,
-            Optional<OnFailure> onFailure,
-            Optional<Rest> rest,
-            String caller) {
-        this(
-                number,
-                at,
-                author,
-                message,
-                gitRevision,
-                restores,
-                services,
-                networks,
-                secrets,
-                configs,
-                result,
-                onFailure,
-                rest,
-                caller,
-                Optional.empty());
-    }
-
-    /** Creates a revision without a verified caller. */
-    public StackRevision(
-            long number,
-            Instant at,
-            String author,
-            String message,
-            Optional<String> gitRevision,
-            Optional<Long> restores,
-            SortedMap<String, SpecKey> services,
-            List<NetworkId> networks,
-            List<SecretId> secrets,
-            List<ConfigId> configs,
-            Result result,
-            Optional<OnFailure> onFailure,
-            Optional<Rest> rest) {
-        this(
-                number,
-                at,
-                author,
-                message,
-                gitRevision,
-                restores,
-                services,
-                networks,
-                secrets,
-                configs,
-                result,
-                onFailure,
-                rest,
-                "");
-    }
-
-    /** Creates a revision without pre-deploy commands. */
-    public StackRevision(
-            long number,
-            Instant at,
-            String author,
-            String message,
-            Optional<String> gitRevision,
-            Optional<Long> restores,
-            SortedMap<String, SpecKey> services,
-            List<NetworkId> networks,
-            List<SecretId> secrets,
-            List<ConfigId> configs,
-            Result result,
-            Optional<OnFailure> onFailure) {
-        this(
-                number,
-                at,
-                author,
-                message,
-                gitRevision,
-                restores,
-                services,
-                networks,
-                secrets,
-                configs,
-                result,
-                onFailure,
-                Optional.empty());
-    }
-
     /** Whether the revision's services are waiting for pre-deploy commands. */
     public boolean awaitsPreDeploy() {
         return result == Result.ROLLING && rest.isPresent();
@@ -248,30 +113,5 @@ public record StackRevision(
     /** Sets or clears the part of the deploy that waits for pre-deploy commands. */
     public StackRevision withRest(Optional<Rest> other) {
         return StackRevisionCopy.of(this).rest(other).build();
-    }
-
-    /** Creates the next revision, which restores an older revision for those of its services that still exist. */
-    public StackRevision restoring(
-            StackRevision older, Instant when, String reason, SortedMap<String, SpecKey> restored) {
-        return new StackRevision(
-                        number + 1,
-                        when,
-                        author,
-                        reason,
-                        older.gitRevision,
-                        Optional.of(older.number),
-                        restored,
-                        older.networks,
-                        older.secrets,
-                        older.configs,
-                        Result.ROLLING,
-                        Optional.empty())
-                .withInputs(older.inputs);
-    }
-
-    /** @deprecated Use {@link #awaitsPreDeploy}. */
-    @Deprecated
-    public boolean waits() {
-        return awaitsPreDeploy();
     }
 }

@@ -29,7 +29,6 @@ import java.util.stream.Stream;
  * @param anonymousVolumes the engine's names for the container's anonymous volumes, including those of the image, by path
  * @param writtenStorage by path, the anonymous volume or the host directory in which the node has found the task's data
  */
-@SuppressWarnings("exports") // The typed reasons are not API; their text is.
 public record Status(
         Phase phase,
         Instant at,
@@ -124,46 +123,6 @@ public record Status(
                 anonymousVolumes);
     }
 
-    /** Creates a status without anonymous volumes. */
-    public Status(
-            Phase phase,
-            Instant at,
-            String message,
-            Optional<String> error,
-            Optional<Integer> exitCode,
-            Optional<String> container,
-            Optional<Instant> runningSince,
-            List<HostPort> hostPorts,
-            boolean processExited,
-            List<String> warnings) {
-        this(
-                phase,
-                at,
-                message,
-                error,
-                exitCode,
-                container,
-                runningSince,
-                hostPorts,
-                processExited,
-                warnings,
-                NO_VOLUMES);
-    }
-
-    /** Creates a status without warnings. */
-    public Status(
-            Phase phase,
-            Instant at,
-            String message,
-            Optional<String> error,
-            Optional<Integer> exitCode,
-            Optional<String> container,
-            Optional<Instant> runningSince,
-            List<HostPort> hostPorts,
-            boolean processExited) {
-        this(phase, at, message, error, exitCode, container, runningSince, hostPorts, processExited, List.of());
-    }
-
     /** Creates a status in which {@code processExited} is false. */
     public Status(
             Phase phase,
@@ -174,7 +133,7 @@ public record Status(
             Optional<String> container,
             Optional<Instant> runningSince,
             List<HostPort> hostPorts) {
-        this(phase, at, message, error, exitCode, container, runningSince, hostPorts, false);
+        this(phase, at, message, error, exitCode, container, runningSince, hostPorts, false, List.of(), NO_VOLUMES);
     }
 
     public static Status of(Phase phase, Instant at, String message) {
@@ -309,11 +268,5 @@ public record Status(
 
     public Status withAnonymousVolumes(SortedMap<String, String> volumes) {
         return StatusCopy.of(this).anonymousVolumes(volumes).build();
-    }
-
-    /** @deprecated Use {@link #processExited}. */
-    @Deprecated
-    public boolean halted() {
-        return processExited;
     }
 }

@@ -20,7 +20,6 @@ import java.util.Optional;
  * @param moving whether a rebalance has marked it for replacement by a task on a node with fewer tasks
  * @param storedWaitReason {@link #waitReason} as it is stored, which is untyped before log format 9
  */
-@SuppressWarnings("exports") // The typed reasons are not API; their text is.
 public record Task(
         TaskKey key,
         SpecVersion version,
@@ -46,79 +45,6 @@ public record Task(
 
     public Task {
         addresses = List.copyOf(addresses);
-    }
-
-    /** Creates a task whose wait reason is known only as text. */
-    public Task(
-            TaskKey key,
-            SpecVersion version,
-            Slot slot,
-            Optional<NodeId> node,
-            Desired desired,
-            Status status,
-            Serving serving,
-            Birth creationOrder,
-            Instant createdAt,
-            Optional<TaskId> after,
-            Instant notBefore,
-            Attempts attempts,
-            List<TaskAddress> addresses,
-            Optional<String> waiting,
-            Revision placed,
-            boolean moving) {
-        this(
-                key,
-                version,
-                slot,
-                node,
-                desired,
-                status,
-                serving,
-                creationOrder,
-                createdAt,
-                after,
-                notBefore,
-                attempts,
-                addresses,
-                placed,
-                moving,
-                waiting.map(WaitReason.Untyped::new));
-    }
-
-    /** Creates a task that is not being rebalanced. */
-    public Task(
-            TaskKey key,
-            SpecVersion version,
-            Slot slot,
-            Optional<NodeId> node,
-            Desired desired,
-            Status status,
-            Serving serving,
-            Birth creationOrder,
-            Instant createdAt,
-            Optional<TaskId> after,
-            Instant notBefore,
-            Attempts attempts,
-            List<TaskAddress> addresses,
-            Optional<String> waiting,
-            Revision placed) {
-        this(
-                key,
-                version,
-                slot,
-                node,
-                desired,
-                status,
-                serving,
-                creationOrder,
-                createdAt,
-                after,
-                notBefore,
-                attempts,
-                addresses,
-                waiting,
-                placed,
-                false);
     }
 
     /** Creates a task whose placement affects no other node. */
@@ -151,8 +77,9 @@ public record Task(
                 notBefore,
                 attempts,
                 addresses,
-                waiting,
-                Revision.ZERO);
+                Revision.ZERO,
+                false,
+                waiting.map(WaitReason.Untyped::new));
     }
 
     public TaskId id() {
@@ -352,53 +279,5 @@ public record Task(
     /** Marks the task to be replaced on another node. */
     public Task leavingForBalance() {
         return TaskCopy.of(this).moving(true).build();
-    }
-
-    /** @deprecated Use {@link #creationOrder}. */
-    @Deprecated
-    public Birth born() {
-        return creationOrder;
-    }
-
-    /** @deprecated Use {@link #shouldRun}. */
-    @Deprecated
-    public boolean wanted() {
-        return shouldRun();
-    }
-
-    /** @deprecated Use {@link #occupiesSlot}. */
-    @Deprecated
-    public boolean staying() {
-        return occupiesSlot();
-    }
-
-    /** @deprecated Use {@link #isTerminating}. */
-    @Deprecated
-    public boolean going() {
-        return isTerminating();
-    }
-
-    /** @deprecated Use {@link #awaitsNextRun}. */
-    @Deprecated
-    public boolean rests(Instant now) {
-        return awaitsNextRun(now);
-    }
-
-    /** @deprecated Use {@link #blockedMessage}. */
-    @Deprecated
-    public Optional<String> obstacle() {
-        return blockedMessage();
-    }
-
-    /** @deprecated Use {@link #withDesiredState}. */
-    @Deprecated
-    public Task wanting(Desired other) {
-        return withDesiredState(other);
-    }
-
-    /** @deprecated Use {@link #applyStatusReport}. */
-    @Deprecated
-    public Optional<Task> hearing(Status report) {
-        return applyStatusReport(report);
     }
 }

@@ -23,11 +23,6 @@ public record Transaction(
     /** The verified caller who requested {@code count} changes, starting at index {@code first}. */
     public record Origin(String caller, int first, int count) {}
 
-    /** A transaction without callers. */
-    public Transaction(Revision basedOn, Instant at, String reason, List<RequestId> requestIds, List<Change> changes) {
-        this(basedOn, at, reason, requestIds, changes, List.of());
-    }
-
     public Transaction {
         answers = List.copyOf(answers);
         changes = List.copyOf(changes);

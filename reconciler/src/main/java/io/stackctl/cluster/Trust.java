@@ -181,10 +181,4 @@ public record Trust(
                 clients.stream().filter(client -> client.root.equals(digest)).toList(),
                 federation);
     }
-
-    /** @deprecated Use {@link #trustedRoots}. */
-    @Deprecated
-    public String believed() {
-        return trustedRoots();
-    }
 }

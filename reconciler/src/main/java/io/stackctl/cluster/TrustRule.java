@@ -46,19 +46,6 @@ public record TrustRule(
         events = List.copyOf(events);
     }
 
-    /** Creates a rule for any event and workflow. */
-    public TrustRule(
-            String name,
-            Provider provider,
-            String issuer,
-            long repositoryId,
-            Optional<String> ref,
-            Optional<String> environment,
-            Grant grant,
-            Duration life) {
-        this(name, provider, issuer, repositoryId, ref, environment, grant, life, List.of(), Optional.empty());
-    }
-
     /** A CI system. It determines which claims identify a job. */
     public enum Provider {
         GITHUB("https://token.actions.githubusercontent.com"),

@@ -27,11 +27,6 @@ public record Vxlan(int id, int mtu, boolean encrypted) {
     /** The minimum IPv4 MTU. Packets are fragmented on a network path with a smaller MTU. */
     public static final int LEAST_MTU = 576;
 
-    /** Creates an unencrypted VXLAN. */
-    public Vxlan(int id, int mtu) {
-        this(id, mtu, false);
-    }
-
     public Vxlan {
         if (id < FIRST || id > LAST) {
             throw new IllegalArgumentException("a VXLAN ID must be between " + FIRST + " and " + LAST);

@@ -25,21 +25,6 @@ public record ClusterEvent(
         String node,
         String message,
         String caller) {
-    /** An event without a caller. */
-    public ClusterEvent(
-            Revision revision,
-            int ordinal,
-            Instant at,
-            Kind type,
-            String action,
-            String id,
-            String name,
-            String stack,
-            String service,
-            String node,
-            String message) {
-        this(revision, ordinal, at, type, action, id, name, stack, service, node, message, "");
-    }
 
     /** The type of object that the event concerns. */
     public enum Kind {

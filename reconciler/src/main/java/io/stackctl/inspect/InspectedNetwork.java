@@ -26,20 +26,6 @@ public record InspectedNetwork(
         boolean ingress,
         Optional<Addresses> addresses,
         Optional<Addresses> ipv6) {
-    /** Creates an IPv4-only network. */
-    public InspectedNetwork(
-            String id,
-            String name,
-            Instant createdAt,
-            String driver,
-            SortedMap<String, String> options,
-            SortedMap<String, String> labels,
-            boolean internal,
-            boolean attachable,
-            boolean ingress,
-            Optional<Addresses> addresses) {
-        this(id, name, createdAt, driver, options, labels, internal, attachable, ingress, addresses, Optional.empty());
-    }
 
     /** {@code range} is the part of the subnet from which tasks get addresses; empty for the whole subnet. */
     public record Addresses(String subnet, String range, String gateway) {

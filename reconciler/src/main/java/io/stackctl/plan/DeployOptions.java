@@ -47,52 +47,19 @@ public record DeployOptions(
         start = List.copyOf(start);
     }
 
-    /** Creates options without a timeout. */
-    public DeployOptions(
-            boolean prune,
-            boolean allowPending,
-            Optional<String> reviewed,
-            Optional<StackRevision.OnFailure> onFailure,
-            int keep,
-            Optional<CanarySize> canary,
-            boolean renewAnonymousVolumes) {
+    /** Creates options that accept any plan and leave the number of retained revisions as it is. */
+    public DeployOptions(boolean prune, boolean allowPending) {
         this(
                 prune,
                 allowPending,
-                reviewed,
-                onFailure,
-                keep,
-                canary,
-                renewAnonymousVolumes,
+                Optional.empty(),
+                Optional.empty(),
+                0,
+                Optional.empty(),
+                false,
                 Optional.empty(),
                 List.of(),
                 ReportedInputs.NONE,
                 List.of());
-    }
-
-    /** Creates options that do not recreate anonymous volumes. */
-    public DeployOptions(
-            boolean prune,
-            boolean allowPending,
-            Optional<String> reviewed,
-            Optional<StackRevision.OnFailure> onFailure,
-            int keep,
-            Optional<CanarySize> canary) {
-        this(prune, allowPending, reviewed, onFailure, keep, canary, false);
-    }
-
-    /** Creates options without a canary. */
-    public DeployOptions(
-            boolean prune,
-            boolean allowPending,
-            Optional<String> reviewed,
-            Optional<StackRevision.OnFailure> onFailure,
-            int keep) {
-        this(prune, allowPending, reviewed, onFailure, keep, Optional.empty());
-    }
-
-    /** Creates options that accept any plan and leave the number of retained revisions as it is. */
-    public DeployOptions(boolean prune, boolean allowPending) {
-        this(prune, allowPending, Optional.empty(), Optional.empty(), 0);
     }
 }

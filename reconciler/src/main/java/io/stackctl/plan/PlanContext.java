@@ -13,7 +13,6 @@ import java.util.Optional;
  * @param gitRevision the Git revision of the working tree that contains the compose files
  * @param origin internal; the origin of the revision that the plan creates
  */
-@SuppressWarnings("exports")
 public record PlanContext(
         Instant now,
         Ids ids,

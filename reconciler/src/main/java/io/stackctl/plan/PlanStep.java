@@ -28,10 +28,6 @@ public sealed interface PlanStep {
             usedBy = List.copyOf(usedBy);
             files = List.copyOf(files);
         }
-
-        public NewVersion(Subject subject, String before, String after, List<String> usedBy) {
-            this(subject, before, after, usedBy, List.of());
-        }
     }
 
     /** The object is unchanged. */

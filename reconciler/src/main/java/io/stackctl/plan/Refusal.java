@@ -109,9 +109,6 @@ public sealed interface Refusal {
             PortSpec.PublishMode mode,
             boolean holderLeftFile)
             implements Refusal {
-        public PortTaken(String service, PortSpec port, String holder, String holderId, PortSpec.PublishMode mode) {
-            this(service, port, holder, holderId, mode, false);
-        }
 
         @Override
         public String message() {
@@ -340,11 +337,5 @@ public sealed interface Refusal {
     private static String didYouMean(Optional<String> nearest, String otherwise) {
         return nearest.map(name -> "; did you mean \"" + name + "\"?")
                 .orElse(otherwise.isEmpty() ? "" : "; " + otherwise);
-    }
-
-    /** @deprecated Use {@link #message}. */
-    @Deprecated
-    default String sentence() {
-        return message();
     }
 }

@@ -39,20 +39,6 @@ public record StackPlan(
         hazards = List.copyOf(hazards);
     }
 
-    /** Creates a plan that loses no data. */
-    public StackPlan(
-            String stack,
-            String id,
-            long from,
-            long to,
-            List<PlanStep> steps,
-            List<Drift> drift,
-            PlacementPreview placement,
-            List<String> warnings,
-            List<Change> changes) {
-        this(stack, id, from, to, steps, drift, placement, warnings, changes, List.of(), List.of());
-    }
-
     /** Creates a plan without warnings. */
     public StackPlan(
             String stack,
@@ -63,7 +49,7 @@ public record StackPlan(
             List<Drift> drift,
             PlacementPreview placement,
             List<Change> changes) {
-        this(stack, id, from, to, steps, drift, placement, List.of(), changes);
+        this(stack, id, from, to, steps, drift, placement, List.of(), changes, List.of(), List.of());
     }
 
     public StackPlan withHazards(List<Hazard> others) {

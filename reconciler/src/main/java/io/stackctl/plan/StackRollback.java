@@ -41,7 +41,6 @@ public final class StackRollback {
     }
 
     /** Internal. */
-    @SuppressWarnings("exports")
     public static Planned forIntent(
             ClusterState state, String name, RollbackIntent intent, RollbackOptions options, PlanContext context) {
         Optional<Stack> found = Owners.stack(state, name);

@@ -30,23 +30,9 @@ public record Observed(
         Timetable cronEvaluator,
         SortedSet<Workload> skipped,
         Duration wallOffset) {
-    /** For a leader whose wall clock has not been adjusted, so that the offset is zero. */
-    public Observed(
-            Instant now,
-            Instant since,
-            SortedMap<NodeId, NodeSight> nodes,
-            Timetable cronEvaluator,
-            SortedSet<Workload> skipped) {
-        this(now, since, nodes, cronEvaluator, skipped, Duration.ZERO);
-    }
-
-    /** For a tick that reconciles every workload. */
-    public Observed(Instant now, Instant since, SortedMap<NodeId, NodeSight> nodes, Timetable cronEvaluator) {
-        this(now, since, nodes, cronEvaluator, Collections.emptySortedSet());
-    }
     /** For a cluster without scheduled services. */
     public Observed(Instant now, Instant since, SortedMap<NodeId, NodeSight> nodes) {
-        this(now, since, nodes, Timetable.NONE);
+        this(now, since, nodes, Timetable.NONE, Collections.emptySortedSet(), Duration.ZERO);
     }
 
     /**
@@ -86,11 +72,5 @@ public record Observed(
             return since;
         }
         return observation.connected() ? now : observation.heard().isAfter(since) ? observation.heard() : since;
-    }
-
-    /** @deprecated Use {@link #cronEvaluator}. */
-    @Deprecated
-    public Timetable timetable() {
-        return cronEvaluator;
     }
 }

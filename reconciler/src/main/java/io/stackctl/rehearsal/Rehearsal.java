@@ -92,7 +92,7 @@ public final class Rehearsal {
         for (long work = tickWork(); work <= workLimit; work += tickWork()) {
             advance(nodes.reports(state, now), now);
             now = Collections.max(List.of(now, state.at()));
-            var observed = new Observed(now, start, nodes.sights(), Timetable.NONE, others);
+            var observed = new Observed(now, start, nodes.sights(), Timetable.NONE, others, Duration.ZERO);
             Tick tick = Reconciler.tick(state, observed, this::nextId, memo);
             if (tick.changes().stream().anyMatch(this::failsRollout)) {
                 return new Result(Ending.STALLED, state);

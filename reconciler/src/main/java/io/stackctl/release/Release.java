@@ -247,16 +247,4 @@ public record Release(ClusterState cluster, Stack stack, StackRevision revision)
     private static boolean isRollingBack(Service service) {
         return service.progress() instanceof Progress.Rolling rolling && rolling.direction() == Progress.Direction.BACK;
     }
-
-    /** @deprecated Use {@link #rollbackTarget}. */
-    @Deprecated
-    public Optional<StackRevision> fallback() {
-        return rollbackTarget();
-    }
-
-    /** @deprecated Use {@link #controlsRolloutOf}. */
-    @Deprecated
-    public boolean drives(Service service) {
-        return controlsRolloutOf(service);
-    }
 }

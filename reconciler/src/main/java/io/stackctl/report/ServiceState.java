@@ -42,25 +42,12 @@ public record ServiceState(
         virtualIps = Immutable.sorted((Map<String, String>) virtualIps);
     }
 
-    public ServiceState(
-            Service service,
-            ServiceSpec spec,
-            List<Task> tasks,
-            Optional<String> stackName,
-            Optional<ServiceSpec> previousSpec) {
-        this(service, spec, tasks, stackName, previousSpec, Immutable.emptyMap(), Optional.empty(), List.of());
-    }
-
     /** Returns the distinct quarantines that apply to these services. */
     public static List<Quarantine> quarantines(List<ServiceState> services) {
         return services.stream()
                 .flatMap(service -> service.quarantine().stream())
                 .distinct()
                 .toList();
-    }
-
-    public ServiceState(Service service, ServiceSpec spec, List<Task> tasks, Optional<String> stackName) {
-        this(service, spec, tasks, stackName, Optional.empty());
     }
 
     public ServiceVerdict verdict(List<Node> nodes, Instant now) {

@@ -47,20 +47,6 @@ public record Demand(
         encrypted = List.copyOf(encrypted);
     }
 
-    public Demand(
-            Resources.Reservation reservation, Placement placement, List<HostPort> hostPorts, List<String> plugins) {
-        this(reservation, placement, hostPorts, plugins, List.of());
-    }
-
-    public Demand(
-            Resources.Reservation reservation,
-            Placement placement,
-            List<HostPort> hostPorts,
-            List<String> plugins,
-            List<NetworkId> encrypted) {
-        this(reservation, placement, hostPorts, plugins, encrypted, 0);
-    }
-
     /** The requirements of the spec's tasks, using the network drivers in the cluster state. */
     public static Demand of(ServiceSpec spec, ClusterState state) {
         return of(spec, state.networks().values().map(Network::spec).toList(), encrypted(state));

@@ -104,22 +104,4 @@ public record Place(Slot slot, List<Task> tasks) {
                 && occupants().stream().noneMatch(Task::alive)
                 && !newest().status().at().isAfter(when);
     }
-
-    /** @deprecated Use {@link #occupants}. */
-    @Deprecated
-    public List<Task> staying() {
-        return occupants();
-    }
-
-    /** @deprecated Use {@link #isOccupied}. */
-    @Deprecated
-    public boolean hasStaying() {
-        return isOccupied();
-    }
-
-    /** @deprecated Use {@link #finalAttempt}. */
-    @Deprecated
-    public Optional<Task> givenUp() {
-        return finalAttempt();
-    }
 }

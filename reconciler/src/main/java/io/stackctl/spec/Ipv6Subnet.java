@@ -77,16 +77,4 @@ public record Ipv6Subnet(Ipv6Address base, int prefix) implements Comparable<Ipv
     public String toString() {
         return base + "/" + prefix;
     }
-
-    /** @deprecated Use {@link #deriveFrom}. */
-    @Deprecated
-    public Ipv6Address beside(Ipv4Address address) {
-        return deriveFrom(address);
-    }
-
-    /** @deprecated Use {@link #deriveFrom}. */
-    @Deprecated
-    public Ipv6Subnet beside(Subnet range) {
-        return deriveFrom(range);
-    }
 }

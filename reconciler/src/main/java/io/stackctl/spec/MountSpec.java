@@ -76,12 +76,6 @@ public sealed interface MountSpec {
         public boolean described() {
             return driver.isPresent() || !labels.isEmpty();
         }
-
-        /** @deprecated Use {@link #effectiveDriver}. */
-        @Deprecated
-        public Driver maker() {
-            return effectiveDriver();
-        }
     }
 
     /** A volume driver and its options. */

@@ -44,8 +44,8 @@ public record NodeAccess(
                 Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
     }
 
-    public static final NodeAccess NONE =
-            new NodeAccess(List.of(), List.of(), 0, Namespaces.OWN, Optional.empty(), Optional.empty());
+    public static final NodeAccess NONE = new NodeAccess(
+            List.of(), List.of(), 0, Namespaces.OWN, Optional.empty(), Optional.empty(), List.of(), Optional.empty());
 
     public NodeAccess {
         devices = List.copyOf(devices);
@@ -54,37 +54,6 @@ public record NodeAccess(
         if (sharedMemoryBytes < 0) {
             throw new IllegalArgumentException("a size must not be negative: " + sharedMemoryBytes);
         }
-    }
-
-    /** Creates host access with the host's swappiness. */
-    public NodeAccess(
-            List<Device> devices,
-            List<String> deviceRules,
-            long sharedMemoryBytes,
-            Namespaces namespaces,
-            Optional<String> cgroupParent,
-            Optional<String> runtime,
-            List<DeviceRequest> deviceRequests) {
-        this(
-                devices,
-                deviceRules,
-                sharedMemoryBytes,
-                namespaces,
-                cgroupParent,
-                runtime,
-                deviceRequests,
-                Optional.empty());
-    }
-
-    /** Creates host access without device requests. */
-    public NodeAccess(
-            List<Device> devices,
-            List<String> deviceRules,
-            long sharedMemoryBytes,
-            Namespaces namespaces,
-            Optional<String> cgroupParent,
-            Optional<String> runtime) {
-        this(devices, deviceRules, sharedMemoryBytes, namespaces, cgroupParent, runtime, List.of());
     }
 
     public NodeAccess with(Namespaces others) {

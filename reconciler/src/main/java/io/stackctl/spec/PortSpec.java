@@ -27,10 +27,6 @@ public record PortSpec(
      */
     public static final Duration MAX_PARK_TIMEOUT = Duration.ofMinutes(10);
 
-    /** @deprecated Use {@link #MAX_PARK_TIMEOUT}. */
-    @Deprecated
-    public static final Duration LONGEST_PARK = MAX_PARK_TIMEOUT;
-
     /** The transport protocol of a port. */
     public enum Protocol {
         TCP,
@@ -80,11 +76,5 @@ public record PortSpec(
     /** Returns a copy with the published port that the cluster assigned. */
     public PortSpec withPublished(Optional<Integer> number) {
         return new PortSpec(target, number, protocol, mode, hostAddress, parkTimeout, proxyProtocol);
-    }
-
-    /** @deprecated Use {@link #parkTimeout}. */
-    @Deprecated
-    public Optional<Duration> park() {
-        return parkTimeout;
     }
 }

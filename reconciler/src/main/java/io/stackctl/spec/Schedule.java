@@ -35,10 +35,4 @@ public record Schedule(String cron, String zone, Overlap overlap, int keep) {
     public String cronWithZone() {
         return cron + " " + zone;
     }
-
-    /** @deprecated Use {@link #cronWithZone}. */
-    @Deprecated
-    public String timetable() {
-        return cronWithZone();
-    }
 }

@@ -62,46 +62,6 @@ public record ServiceSpec(
         preDeploy = List.copyOf(preDeploy);
     }
 
-    /** Creates a spec that did not come through the Engine API. */
-    public ServiceSpec(
-            String name,
-            SortedMap<String, String> labels,
-            ContainerSpec container,
-            Mode mode,
-            Resources resources,
-            Restart restart,
-            Rollout update,
-            Rollout rollback,
-            Placement placement,
-            List<NetworkAttachment> networks,
-            List<PortSpec> ports,
-            EndpointMode endpointMode,
-            Pace pace,
-            Optional<Dependencies> dependencies,
-            long forceUpdate,
-            List<String> preDeploy,
-            Optional<Schedule> schedule) {
-        this(
-                name,
-                labels,
-                container,
-                mode,
-                resources,
-                restart,
-                update,
-                rollback,
-                placement,
-                networks,
-                ports,
-                endpointMode,
-                pace,
-                dependencies,
-                forceUpdate,
-                preDeploy,
-                schedule,
-                SubmittedForm.NONE);
-    }
-
     /** Creates a spec without a pre-deploy command or a schedule. */
     public ServiceSpec(
             String name,
@@ -136,7 +96,8 @@ public record ServiceSpec(
                 dependencies,
                 forceUpdate,
                 List.of(),
-                Optional.empty());
+                Optional.empty(),
+                SubmittedForm.NONE);
     }
 
     /**

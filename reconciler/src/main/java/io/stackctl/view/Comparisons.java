@@ -15,10 +15,6 @@ public interface Comparisons {
         }
     };
 
-    /** @deprecated Use {@link #UNCACHED}. */
-    @Deprecated
-    Comparisons ANEW = UNCACHED;
-
     /**
      * {@code difference} must be a pure function of its immutable arguments, and an equal object on every call, so
      * that results can be cached.

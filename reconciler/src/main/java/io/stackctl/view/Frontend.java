@@ -45,11 +45,7 @@ public record Frontend(
      *
      * @param node the address at which other nodes reach the task's node; empty if they cannot
      */
-    public record Backend(TaskKey task, Ipv4Address address, int port, Optional<Ipv4Address> node) {
-        public Backend(TaskKey task, Ipv4Address address, int port) {
-            this(task, address, port, Optional.empty());
-        }
-    }
+    public record Backend(TaskKey task, Ipv4Address address, int port, Optional<Ipv4Address> node) {}
 
     public Frontend {
         backends = List.copyOf(backends);
@@ -76,30 +72,6 @@ public record Frontend(
                 parkedServicePort);
     }
 
-    /** Creates a frontend with the default hold time for connections. */
-    public Frontend(
-            int port,
-            PortSpec.Protocol protocol,
-            Optional<String> hostAddress,
-            ServiceId service,
-            String serviceName,
-            List<Backend> backends,
-            List<Backend> leaving,
-            Optional<Integer> transit) {
-        this(
-                port,
-                protocol,
-                hostAddress,
-                service,
-                serviceName,
-                backends,
-                leaving,
-                transit,
-                Optional.empty(),
-                false,
-                Optional.empty());
-    }
-
     /** Returns a copy with the given tasks and no forwarding between nodes. */
     public Frontend alone(List<Backend> serving) {
         return new Frontend(
@@ -114,27 +86,5 @@ public record Frontend(
                 parkTimeout,
                 proxyProtocol,
                 parkedServicePort);
-    }
-
-    public Frontend(
-            int port,
-            PortSpec.Protocol protocol,
-            Optional<String> hostAddress,
-            ServiceId service,
-            String serviceName,
-            List<Backend> backends) {
-        this(port, protocol, hostAddress, service, serviceName, backends, List.of(), Optional.empty());
-    }
-
-    /** @deprecated Use {@link #parkTimeout}. */
-    @Deprecated
-    public Optional<Duration> park() {
-        return parkTimeout;
-    }
-
-    /** @deprecated Use {@link #parkedServicePort}. */
-    @Deprecated
-    public Optional<ServicePort> alsoHeld() {
-        return parkedServicePort;
     }
 }

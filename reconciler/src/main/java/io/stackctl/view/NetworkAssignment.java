@@ -23,27 +23,9 @@ public record NetworkAssignment(
         Optional<Tunnel> tunnel,
         Optional<Subnet> range,
         Optional<Ipv6Subnet> ipv6) {
-    public NetworkAssignment(
-            NetworkId id,
-            NetworkSpec spec,
-            Subnet subnet,
-            Ipv4Address gateway,
-            Optional<Tunnel> tunnel,
-            Optional<Subnet> range) {
-        this(id, spec, subnet, gateway, tunnel, range, Optional.empty());
-    }
-
-    public NetworkAssignment(
-            NetworkId id, NetworkSpec spec, Subnet subnet, Ipv4Address gateway, Optional<Tunnel> tunnel) {
-        this(id, spec, subnet, gateway, tunnel, Optional.empty());
-    }
-
-    public NetworkAssignment(NetworkId id, NetworkSpec spec, Subnet subnet, Ipv4Address gateway) {
-        this(id, spec, subnet, gateway, Optional.empty());
-    }
 
     /** Returns an IPv4-only copy. */
     public NetworkAssignment withoutIpv6() {
-        return new NetworkAssignment(id, spec, subnet, gateway, tunnel, range);
+        return new NetworkAssignment(id, spec, subnet, gateway, tunnel, range, Optional.empty());
     }
 }

@@ -60,31 +60,6 @@ public record PictureDelta(
         names = Immutable.sorted((Map<NetworkId, ZoneDelta>) names);
     }
 
-    /** For a node without overlay networking. */
-    public PictureDelta(
-            SortedMap<TaskKey, TaskAssignment> tasks,
-            SortedSet<TaskKey> removedTasks,
-            SortedMap<NetworkId, NetworkAssignment> networks,
-            SortedSet<NetworkId> removedNetworks,
-            SortedMap<NetworkId, DnsZone> zones,
-            SortedSet<NetworkId> removedZones,
-            Optional<List<Frontend>> frontends) {
-        this(
-                tasks,
-                removedTasks,
-                networks,
-                removedNetworks,
-                zones,
-                removedZones,
-                frontends,
-                Immutable.emptyMap(),
-                Immutable.emptyMap(),
-                Optional.empty(),
-                ServiceAddressDelta.NONE,
-                Immutable.emptyMap(),
-                FrontendDelta.NONE);
-    }
-
     /** Computes the delta for nodes that accept DNS zones and published ports only in full. */
     public static PictureDelta between(NodePicture before, NodePicture after) {
         return between(before, after, Comparisons.UNCACHED);

@@ -39,24 +39,6 @@ public record Pictures(
         Table<NetworkId, Table<ServiceId, SortedMap<String, List<Ipv4Address>>>> names,
         Table<ServiceId, List<Frontend>> frontends,
         Common common) {
-    /** For nodes without overlay networking. */
-    public Pictures(
-            ClusterState state,
-            Table<NodeId, Table<TaskKey, TaskAssignment>> byNode,
-            Table<NetworkId, Table<ServiceId, SortedMap<String, List<Ipv4Address>>>> names,
-            Table<ServiceId, List<Frontend>> frontends) {
-        this(
-                state,
-                byNode,
-                names,
-                frontends,
-                new Common(
-                        Zones.NONE.with(state, names, names.keys().toList()),
-                        Frontends.inOrder(frontends),
-                        Endpoints.NONE,
-                        TransitNodes.of(state),
-                        ServiceAddresses.NONE));
-    }
 
     /** Computes everything from the full state. Called once, when a manager starts or has loaded a snapshot. */
     public static Pictures of(ClusterState state) {
@@ -87,7 +69,17 @@ public record Pictures(
         for (var network : state.networks()) {
             endpoints = endpoints.with(network.id(), NodeBridges.of(state, network.id()));
         }
-        return new Pictures(state, tasks, Table.empty(), Table.empty())
+        return new Pictures(
+                        state,
+                        tasks,
+                        Table.empty(),
+                        Table.empty(),
+                        new Common(
+                                Zones.NONE.with(state, Table.empty(), List.of()),
+                                Frontends.inOrder(Table.empty()),
+                                Endpoints.NONE,
+                                TransitNodes.of(state),
+                                ServiceAddresses.NONE))
                 .withZones(DnsHosts.of(Zones.NONE, state))
                 .withServices(
                         guard,

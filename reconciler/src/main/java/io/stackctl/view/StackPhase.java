@@ -100,10 +100,4 @@ public enum StackPhase {
                 && revisions.getLast().restores().isPresent()
                 && revisions.get(revisions.size() - 2).result() == StackRevision.Result.FAILED;
     }
-
-    /** @deprecated Use {@link #rollbackReason}. */
-    @Deprecated
-    public static Optional<String> whyBack(Stack stack) {
-        return rollbackReason(stack);
-    }
 }

@@ -1,8 +1,6 @@
 package io.stackctl.view;
 
-import io.stackctl.cluster.ClusterSettings;
 import io.stackctl.spec.Ipv4Address;
-import java.util.Collections;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.function.BiFunction;
@@ -19,19 +17,6 @@ public record Transit(Ipv4Address own, int port, int prefix, TransitNodes all, i
     public static final int USUAL_PREFIX = 16;
 
     private static final BiFunction<TransitNodes, TransitNodes, Boolean> EQUAL = TransitNodes::equals;
-
-    public Transit(Ipv4Address own, int port, int prefix, TransitNodes all) {
-        this(own, port, prefix, all, ClusterSettings.WIREGUARD_PORT);
-    }
-
-    public Transit(
-            Ipv4Address own, int port, SortedMap<Ipv4Address, String> nodes, int prefix, SortedSet<Ipv4Address> down) {
-        this(own, port, prefix, new TransitNodes(nodes, down));
-    }
-
-    public Transit(Ipv4Address own, int port, SortedMap<Ipv4Address, String> nodes) {
-        this(own, port, nodes, USUAL_PREFIX, Collections.emptySortedSet());
-    }
 
     /**
      * Like {@link #equals}, but the comparison of the node lists is cached in {@code comparisons}, so that it runs once

@@ -28,15 +28,9 @@ public record TransitNodes(
         SortedSet<Ipv4Address> down,
         SortedMap<Ipv4Address, String> keys,
         SortedSet<Ipv4Address> ipv6) {
-    public TransitNodes(
-            SortedMap<Ipv4Address, String> nodeAddresses,
-            SortedSet<Ipv4Address> down,
-            SortedMap<Ipv4Address, String> keys) {
-        this(nodeAddresses, down, keys, Collections.emptySortedSet());
-    }
 
     public TransitNodes(SortedMap<Ipv4Address, String> nodeAddresses, SortedSet<Ipv4Address> down) {
-        this(nodeAddresses, down, Immutable.emptyMap());
+        this(nodeAddresses, down, Immutable.emptyMap(), Collections.emptySortedSet());
     }
 
     public TransitNodes {
@@ -87,11 +81,5 @@ public record TransitNodes(
                 .get(node)
                 .filter(found -> found.status().state() == Node.State.DOWN)
                 .isPresent();
-    }
-
-    /** @deprecated Use {@link #hostAddresses}. */
-    @Deprecated
-    public SortedMap<Ipv4Address, String> ways() {
-        return hostAddresses;
     }
 }

@@ -30,11 +30,6 @@ public record ZoneDelta(
         removedHosts = Immutable.sorted((Collection<Ipv4Address>) removedHosts);
     }
 
-    /** A change of service names only. */
-    public ZoneDelta(SortedMap<String, AddressChange> changed, SortedSet<String> removed) {
-        this(changed, removed, Immutable.emptyMap(), new TreeSet<>());
-    }
-
     static ZoneDelta between(DnsZone before, DnsZone after) {
         var changed = new TreeMap<String, AddressChange>();
         after.names().forEach((name, addresses) -> {

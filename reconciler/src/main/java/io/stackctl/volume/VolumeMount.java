@@ -132,10 +132,4 @@ public record VolumeMount(String name, boolean readOnly, boolean pinsToNode) {
         return template.applyStrictly(
                 TaskPlaceholders.data(task, slot, spec, new NodeId(id), id, new Platform(id, id)), TEMPLATE_BUDGET);
     }
-
-    /** @deprecated Use {@link #pinsToNode}. */
-    @Deprecated
-    public boolean pins() {
-        return pinsToNode;
-    }
 }

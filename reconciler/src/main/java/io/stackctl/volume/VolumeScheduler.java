@@ -44,11 +44,7 @@ public final class VolumeScheduler {
         /** {@code records} are the volume location changes, which must be committed together with the placement. */
         record Placed(NodeId node, List<Change> records) implements Decision {}
 
-        @SuppressWarnings("exports") // The typed reasons are not API; their text is.
         record Waiting(WaitReason waitReason) implements Decision {
-            public Waiting(String reason) {
-                this(new WaitReason.Untyped(reason));
-            }
 
             public String reason() {
                 return waitReason.text();

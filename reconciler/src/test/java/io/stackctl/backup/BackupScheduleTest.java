@@ -22,6 +22,7 @@ import io.stackctl.cluster.StackId;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.format.Feature;
 import io.stackctl.cluster.lineage.BackupLines;
+import io.stackctl.cluster.reason.RevisionOrigin;
 import io.stackctl.plan.Deploys;
 import io.stackctl.problem.Problem;
 import io.stackctl.problem.Problems;
@@ -679,7 +680,12 @@ class BackupScheduleTest {
                 List.of(),
                 List.of(),
                 StackRevision.Result.SETTLED,
-                Optional.empty());
+                Optional.empty(),
+                Optional.empty(),
+                "",
+                Optional.empty(),
+                new RevisionOrigin.Requested(),
+                Immutable.emptyMap());
         state = withClusterTime(revision.at())
                 .with(new Change.PutStack(new Stack(new StackId("shop"), "shop", List.of(revision), false)));
 

@@ -2,6 +2,7 @@ package io.stackctl.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stackctl.cluster.reason.RolloutCause;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +27,11 @@ class ServiceTest {
         var good = Optional.of(GOOD);
         return Stream.of(
                 new Case("settled", Progress.SETTLED, good, LIVE),
-                new Case("rolled back", new Progress.RolledBack("", NOW), Optional.empty(), LIVE),
+                new Case(
+                        "rolled back",
+                        new Progress.RolledBack(new RolloutCause.Unrecognized("", false), NOW),
+                        Optional.empty(),
+                        LIVE),
                 new Case("in an update", rolling(Progress.Direction.FORWARD), good, GOOD),
                 new Case("in its first rollout", rolling(Progress.Direction.FORWARD), Optional.empty(), LIVE),
                 new Case("in a rollback", rolling(Progress.Direction.BACK), Optional.empty(), LIVE),
@@ -55,10 +60,10 @@ class ServiceTest {
     }
 
     private static Progress rolling(Progress.Direction direction) {
-        return new Progress.Rolling(direction, NOW, new Birth(Revision.ZERO, 0), 1, Optional.empty());
+        return new Progress.Rolling(direction, NOW, new Birth(Revision.ZERO, 0), Optional.empty(), 1);
     }
 
     private static Progress paused(Progress.Direction direction) {
-        return new Progress.Paused(direction, "", NOW);
+        return new Progress.Paused(direction, new RolloutCause.Unrecognized("", false), NOW, false);
     }
 }

@@ -24,6 +24,7 @@ class InspectedNetworkTest {
                 false,
                 false,
                 false,
+                Optional.empty(),
                 Optional.empty());
 
         var text = Json.compact(network.attached().value());

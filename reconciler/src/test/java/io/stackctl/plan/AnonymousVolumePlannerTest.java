@@ -29,8 +29,18 @@ import org.junit.jupiter.api.Test;
 /** Deploys services whose image has a {@code VOLUME}, of which only the tasks' reports tell. */
 class AnonymousVolumePlannerTest {
     private static final String ENGINE_NAME = "ab".repeat(32);
-    private static final DeployOptions RENEW =
-            new DeployOptions(false, false, Optional.empty(), Optional.empty(), 10, Optional.empty(), true);
+    private static final DeployOptions RENEW = new DeployOptions(
+            false,
+            false,
+            Optional.empty(),
+            Optional.empty(),
+            10,
+            Optional.empty(),
+            true,
+            Optional.empty(),
+            List.of(),
+            ReportedInputs.NONE,
+            List.of());
 
     private final Deploys deploys = new Deploys("node-a", "node-b", "node-c");
     private int ids;

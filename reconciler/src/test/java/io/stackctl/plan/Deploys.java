@@ -61,7 +61,7 @@ public final class Deploys {
                         8L << 30,
                         Immutable.emptyMap(),
                         1,
-                        Optional.of(new Node.Engine("28.0.0", "1.44", Immutable.emptyMap(), List.of()))),
+                        Optional.of(new Node.Engine("28.0.0", "1.44", Immutable.emptyMap(), List.of(), List.of()))),
                 new Node.NodeStatus(Node.State.READY, "", "10.0.0.1"),
                 Instant.EPOCH,
                 Instant.EPOCH);
@@ -117,7 +117,7 @@ public final class Deploys {
     }
 
     void apply(List<Change> changes) {
-        var transaction = new Transaction(state.revision(), NOW, "test", List.of(), changes);
+        var transaction = new Transaction(state.revision(), NOW, "test", List.of(), changes, List.of());
         state = ((Applied.Ok) state.apply(transaction)).state();
     }
 

@@ -50,7 +50,7 @@ class ExposureTest {
     }
 
     private static Node node(String name, String address, String key) {
-        return node(name, new DataPath(address, 1500, "nftables", "", key));
+        return node(name, new DataPath(address, 1500, "nftables", "", key, false, "", false));
     }
 
     private void add(Node node) {
@@ -283,7 +283,7 @@ class ExposureTest {
     }
 
     private static DataPath filtered(String mode) {
-        return new DataPath("10.0.0.1", 1500, mode, "chain INPUT of table ip filter");
+        return new DataPath("10.0.0.1", 1500, mode, "chain INPUT of table ip filter", "", false, "", false);
     }
 
     private static StackSpec publishing(String service, PortSpec... ports) {

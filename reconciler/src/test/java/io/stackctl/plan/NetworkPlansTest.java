@@ -128,7 +128,7 @@ class NetworkPlansTest {
         var stack = Specs.withNetworks(Specs.stack("demo", Specs.service("demo_web", "demo_a")), encrypted("demo_a"));
         deploys.deploy(stack);
         var old = deploys.state().networks().values().findFirst().orElseThrow();
-        deploys.change(new Change.PutNetwork(old.with(new Vxlan(Vxlan.FIRST, 1450))));
+        deploys.change(new Change.PutNetwork(old.with(new Vxlan(Vxlan.FIRST, 1450, false))));
 
         assertThat(deploys.accepted(stack, Deploys.PLAIN).warnings())
                 .singleElement()
@@ -188,7 +188,7 @@ class NetworkPlansTest {
         var before = Owners.network(deploys.state(), "demo_default")
                 .orElseThrow()
                 .with(Subnet.parse("10.70.0.0/24").orElseThrow())
-                .with(new Vxlan(Vxlan.FIRST, 1450));
+                .with(new Vxlan(Vxlan.FIRST, 1450, false));
         deploys.change(new Change.PutNetwork(before));
         var labeled = new NetworkSpec(
                 "demo_default",

@@ -125,7 +125,18 @@ class PlainStackDataTest {
 
         deploys.deploy(
                 stack(db(1)),
-                new DeployOptions(false, false, Optional.empty(), Optional.empty(), 10, Optional.empty(), true));
+                new DeployOptions(
+                        false,
+                        false,
+                        Optional.empty(),
+                        Optional.empty(),
+                        10,
+                        Optional.empty(),
+                        true,
+                        Optional.empty(),
+                        List.of(),
+                        ReportedInputs.NONE,
+                        List.of()));
 
         assertThat(spec().keepsTasksOf(before)).isFalse();
         assertThat(AnonymousVolumes.generationInNames(spec())).isEqualTo(2);

@@ -135,7 +135,20 @@ class ServiceLoginsTest {
     }
 
     private void deploy(String image, int keep) {
-        deploys.deploy(stack(image), new DeployOptions(false, false, Optional.empty(), Optional.empty(), keep));
+        deploys.deploy(
+                stack(image),
+                new DeployOptions(
+                        false,
+                        false,
+                        Optional.empty(),
+                        Optional.empty(),
+                        keep,
+                        Optional.empty(),
+                        false,
+                        Optional.empty(),
+                        List.of(),
+                        ReportedInputs.NONE,
+                        List.of()));
         deploys.settle();
     }
 

@@ -7,6 +7,7 @@ import io.stackctl.cluster.Change;
 import io.stackctl.cluster.Limits;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
+import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.plan.ServiceOperations.Operation;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.ServiceSpec;
@@ -47,13 +48,23 @@ class ServiceOperationsTest {
 
     private static DeployOptions canary(String size) {
         return new DeployOptions(
-                false, false, Optional.empty(), Optional.empty(), Limits.STACK_REVISIONS, CanarySize.parse(size));
+                false,
+                false,
+                Optional.empty(),
+                Optional.empty(),
+                Limits.STACK_REVISIONS,
+                CanarySize.parse(size),
+                false,
+                Optional.empty(),
+                List.of(),
+                ReportedInputs.NONE,
+                List.of());
     }
 
     /** Pauses the update as the reconciler does once the canary tasks are serving. */
     private void canaryServes() {
-        deploys.change(new Change.PutService(
-                web().with(new Progress.Paused(Progress.Direction.FORWARD, "1 of 4", Deploys.NOW, true))));
+        deploys.change(new Change.PutService(web().with(new Progress.Paused(
+                Progress.Direction.FORWARD, new RolloutCause.Unrecognized("1 of 4", false), Deploys.NOW, true))));
     }
 
     @Test

@@ -7,6 +7,7 @@ import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.SpecVersion;
 import io.stackctl.cluster.StackRevision;
+import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.spec.ContentVersion;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.Platform;
@@ -143,7 +144,7 @@ class StackPlannerTest {
         assertThat(plan.steps())
                 .contains(
                         new PlanStep.NewVersion(
-                                new Subject(ObjectKind.CONFIG, "demo_conf"), "aaaa", "bbbb", List.of("web")),
+                                new Subject(ObjectKind.CONFIG, "demo_conf"), "aaaa", "bbbb", List.of("web"), List.of()),
                         new PlanStep.Keep(Subject.of(service("demo_api")), PlanStep.Keep.Reason.UNCHANGED));
         assertThat(deploys.state().configs().size()).isEqualTo(2);
         assertThat(deploys.state().spec(web()).container().configs().getFirst().version())
@@ -236,8 +237,11 @@ class StackPlannerTest {
     @Test
     void aPausedRolloutToTheSameFileContinues() {
         deployAndSettle(Specs.service("demo_web"));
-        deploys.change(new Change.PutService(
-                web().with(new Progress.Paused(Progress.Direction.FORWARD, "too many failures", Deploys.NOW))));
+        deploys.change(new Change.PutService(web().with(new Progress.Paused(
+                Progress.Direction.FORWARD,
+                new RolloutCause.Unrecognized("too many failures", false),
+                Deploys.NOW,
+                false))));
 
         var plan = deploys.deploy(Specs.stack("demo", Specs.service("demo_web")));
 

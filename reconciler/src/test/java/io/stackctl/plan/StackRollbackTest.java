@@ -130,7 +130,18 @@ class StackRollbackTest {
     }
 
     private Planned plan(io.stackctl.spec.StackSpec stack, Optional<String> reviewed) {
-        var options = new DeployOptions(false, false, reviewed, Optional.empty(), 10);
+        var options = new DeployOptions(
+                false,
+                false,
+                reviewed,
+                Optional.empty(),
+                10,
+                Optional.empty(),
+                false,
+                Optional.empty(),
+                List.of(),
+                ReportedInputs.NONE,
+                List.of());
         return StackPlanner.plan(deploys.state(), stack, options, Deploys.contents(stack), deploys.context());
     }
 }

@@ -27,7 +27,7 @@ class VirtualIpWarningsTest {
     @BeforeEach
     void deployWithAVirtualIp() {
         deploy(PROXY, WEB);
-        cluster.change(new Change.PutNetwork(network().with(new Vxlan(Vxlan.FIRST, 1450))));
+        cluster.change(new Change.PutNetwork(network().with(new Vxlan(Vxlan.FIRST, 1450, false))));
         var address = Ipv4Address.parse("10.0.0.2").orElseThrow();
         cluster.change(new Change.PutService(
                 web().withAddresses(Immutable.sorted(Map.of(network().id(), address)))));

@@ -20,7 +20,9 @@ import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackId;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.Trust;
+import io.stackctl.cluster.reason.RevisionOrigin;
 import io.stackctl.spec.DeployScope;
+import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.Namespace;
@@ -96,7 +98,10 @@ class ScopeBoundariesTest {
                 StackRevision.Result.SETTLED,
                 Optional.empty(),
                 Optional.empty(),
-                caller);
+                caller,
+                Optional.empty(),
+                new RevisionOrigin.Requested(),
+                Immutable.emptyMap());
     }
 
     @Test

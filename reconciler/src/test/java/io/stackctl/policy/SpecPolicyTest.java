@@ -15,6 +15,8 @@ import io.stackctl.cluster.SpecVersion;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackId;
 import io.stackctl.cluster.StackRevision;
+import io.stackctl.cluster.reason.RevisionOrigin;
+import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.Namespace;
@@ -215,7 +217,12 @@ class SpecPolicyTest {
                 List.of(),
                 List.of(),
                 StackRevision.Result.ROLLING,
-                Optional.empty());
+                Optional.empty(),
+                Optional.empty(),
+                "",
+                Optional.empty(),
+                new RevisionOrigin.Requested(),
+                Immutable.emptyMap());
 
         assertThat(needs(state, List.of(put("shop", PRIVILEGED, 1).getLast()))).containsExactly("privileged");
         assertThat(needs(

@@ -37,7 +37,7 @@ class PortLossTest {
 
     private static Task task(int host, String listenAddress) {
         List<Binding> bindings = listenAddress.equals(EVERYWHERE) ? List.of() : List.of(new Binding(80, listenAddress));
-        var ports = new ListeningPorts(List.of(80), List.of(), List.of(), List.of(), List.of(), bindings);
+        var ports = new ListeningPorts(List.of(80), List.of(), List.of(), List.of(), List.of(), bindings, false);
         Task task = Histories.slot(1, "up:5")
                 .newest()
                 .addressed(List.of(address("a", "10.0.0." + host), address("b", "10.0.1." + host)));

@@ -52,7 +52,8 @@ public final class Nodes {
     }
 
     static Node.Engine engine(String... plugins) {
-        return new Node.Engine("28.0.0", "1.44", Immutable.sorted(Map.of("storage", "ssd")), List.of(plugins));
+        return new Node.Engine(
+                "28.0.0", "1.44", Immutable.sorted(Map.of("storage", "ssd")), List.of(plugins), List.of());
     }
 
     static Node describe(Node node, Node.Description description) {

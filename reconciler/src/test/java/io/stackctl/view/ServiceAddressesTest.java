@@ -263,7 +263,7 @@ class ServiceAddressesTest {
                         Optional.empty(),
                         Instant.EPOCH,
                         false)
-                .with(new Vxlan(Vxlan.FIRST, 1450));
+                .with(new Vxlan(Vxlan.FIRST, 1450, false));
     }
 
     private static Service service(String name, String address) {

@@ -17,11 +17,14 @@ import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.SpecVersion;
 import io.stackctl.cluster.StackRevision;
+import io.stackctl.cluster.reason.RevisionOrigin;
+import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.plan.Effect;
 import io.stackctl.plan.ObjectKind;
 import io.stackctl.plan.PlanStep;
 import io.stackctl.plan.Subject;
 import io.stackctl.report.ServiceState;
+import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.Restart;
 import io.stackctl.spec.Rollout;
@@ -175,7 +178,8 @@ class DetachedUpTest {
 
     @Test
     void aFailedReleaseEndsAsAWaitingDeployDoes() {
-        var rolledBack = service("web").progress(new Progress.RolledBack("1 of 2 tasks failed", START));
+        var rolledBack = service("web")
+                .progress(new Progress.RolledBack(new RolloutCause.Unrecognized("1 of 2 tasks failed", false), START));
         cluster.states.add(status(105, StackPhase.ROLLED_BACK, rolledBack.build()));
 
         var run = run("up -d --project --quiet");
@@ -282,7 +286,12 @@ class DetachedUpTest {
                 List.of(),
                 List.of(),
                 StackRevision.Result.ROLLING,
-                Optional.empty()));
+                Optional.empty(),
+                Optional.empty(),
+                "",
+                Optional.empty(),
+                new RevisionOrigin.Requested(),
+                Immutable.emptyMap()));
     }
 
     private void shows(ServiceState... services) {
@@ -323,6 +332,14 @@ class DetachedUpTest {
     }
 
     private static ServiceState withSpec(ServiceState service, ServiceSpec spec) {
-        return new ServiceState(service.service(), spec, service.tasks(), service.stackName());
+        return new ServiceState(
+                service.service(),
+                spec,
+                service.tasks(),
+                service.stackName(),
+                Optional.empty(),
+                Immutable.emptyMap(),
+                Optional.empty(),
+                List.of());
     }
 }

@@ -12,9 +12,11 @@ import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.StackRevision.Result;
 import io.stackctl.cluster.Status;
 import io.stackctl.cluster.Task;
+import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.cluster.reason.TaskError;
 import io.stackctl.report.ServiceState;
 import io.stackctl.report.StackStatus;
+import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Mode;
 import io.stackctl.view.StackPhase;
 import java.io.IOException;
@@ -32,8 +34,9 @@ import org.junit.jupiter.api.io.TempDir;
 class FailedDeployTest {
     private static final Progress PAUSED = new Progress.Paused(
             Progress.Direction.FORWARD,
-            "update paused due to failure or early termination of task new2",
-            Samples.START);
+            new RolloutCause.TaskFailed(RolloutCause.TaskFailed.Action.PAUSE_UPDATE, "new2"),
+            Samples.START,
+            false);
 
     private final FakeCluster cluster = new FakeCluster();
 
@@ -224,7 +227,10 @@ class FailedDeployTest {
                         web.spec(),
                         List.of(task.reporting(created)),
                         web.stackName(),
-                        web.previousSpec())));
+                        web.previousSpec(),
+                        Immutable.emptyMap(),
+                        Optional.empty(),
+                        List.of())));
         assertThat(deploy("plain").err())
                 .contains("could not start on node-b: unable to find user app")
                 .contains("Next:     stackctl service ps --no-trunc demo_web");

@@ -5,6 +5,7 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.SpecVersion;
 import io.stackctl.report.ServiceState;
+import io.stackctl.spec.Immutable;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.wire.DecodeException;
 import io.stackctl.wire.SpecCodec;
@@ -49,7 +50,15 @@ final class FakeServices {
                 Samples.START,
                 Samples.START,
                 false);
-        services.add(new ServiceState(service, spec, List.of(), Optional.empty(), previous));
+        services.add(new ServiceState(
+                service,
+                spec,
+                List.of(),
+                Optional.empty(),
+                previous,
+                Immutable.emptyMap(),
+                Optional.empty(),
+                List.of()));
         return ServiceReply.newBuilder()
                 .setId(service.id().value())
                 .setName(spec.name())

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.StackRevision;
+import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.view.StackPhase;
 import io.stackctl.wire.proto.ServiceOperationMessage;
 import java.io.IOException;
@@ -121,7 +122,10 @@ class OperationCommandsTest {
         return service("web")
                 .canary(1)
                 .progress(new Progress.Paused(
-                        Progress.Direction.FORWARD, "1 of 2 tasks have the new version", Samples.START, true));
+                        Progress.Direction.FORWARD,
+                        new RolloutCause.Unrecognized("1 of 2 tasks have the new version", false),
+                        Samples.START,
+                        true));
     }
 
     @Test

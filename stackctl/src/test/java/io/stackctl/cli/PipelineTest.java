@@ -10,6 +10,7 @@ import io.grpc.Status;
 import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Progress;
+import io.stackctl.cluster.reason.LegacyText;
 import io.stackctl.view.StackPhase;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -64,7 +65,7 @@ class PipelineTest {
                 api,
                 service("web")
                         .task(serving(1))
-                        .progress(new Progress.RolledBack(CAUSE, Samples.START))
+                        .progress(new Progress.RolledBack(LegacyText.rolloutCause(CAUSE), Samples.START))
                         .build()));
     }
 
@@ -127,7 +128,7 @@ class PipelineTest {
                 StackPhase.ROLLED_BACK,
                 service("web")
                         .task(serving(1))
-                        .progress(new Progress.RolledBack(CAUSE, Samples.START))
+                        .progress(new Progress.RolledBack(LegacyText.rolloutCause(CAUSE), Samples.START))
                         .build()));
     }
 
@@ -189,7 +190,7 @@ class PipelineTest {
                 StackPhase.ROLLED_BACK,
                 service("web")
                         .task(serving(1))
-                        .progress(new Progress.RolledBack(CAUSE, Samples.START))
+                        .progress(new Progress.RolledBack(LegacyText.rolloutCause(CAUSE), Samples.START))
                         .build()));
 
         var run = CommandRun.inWorkflow(cluster, "deploy", "-c", file.toString(), "demo");

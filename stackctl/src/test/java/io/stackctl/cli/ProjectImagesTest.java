@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import io.stackctl.cluster.StackRevision;
+import io.stackctl.cluster.reason.RevisionOrigin;
+import io.stackctl.spec.Immutable;
 import io.stackctl.wire.SpecCodec;
 import io.stackctl.wire.proto.ImagesGrpc;
 import io.stackctl.wire.proto.ListImagesReply;
@@ -216,7 +218,11 @@ class ProjectImagesTest {
                 List.of(),
                 StackRevision.Result.ROLLING,
                 Optional.empty(),
-                Optional.of(new StackRevision.Rest(Optional.empty(), List.of()))));
+                Optional.of(new StackRevision.Rest(Optional.empty(), List.of())),
+                "",
+                Optional.empty(),
+                new RevisionOrigin.Requested(),
+                Immutable.emptyMap()));
         run("diff", "services: {web: {build: .}}");
 
         assertThat(builds()).hasSize(1);

@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.StackRevision;
+import io.stackctl.cluster.reason.LegacyText;
+import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.outage.Downtime;
 import io.stackctl.outage.Outage;
 import io.stackctl.plan.Drift;
@@ -18,6 +20,7 @@ import io.stackctl.plan.PlanStep;
 import io.stackctl.plan.StackPlan;
 import io.stackctl.plan.Subject;
 import io.stackctl.rehearsal.Forecast;
+import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Rollout;
 import io.stackctl.view.StackPhase;
 import io.stackctl.wire.DowntimeCodec;
@@ -88,7 +91,8 @@ class RevisionCommandsTest {
 
     private void examplePlan() {
         plan(
-                new PlanStep.NewVersion(subject(ObjectKind.CONFIG, "demo_nginx.conf"), "91bc", "3f2a", List.of("web")),
+                new PlanStep.NewVersion(
+                        subject(ObjectKind.CONFIG, "demo_nginx.conf"), "91bc", "3f2a", List.of("web"), List.of()),
                 new PlanStep.Remove(subject(ObjectKind.SERVICE, "demo_cron"), 2, PlanStep.Remove.Reason.PRUNED),
                 new PlanStep.Change(
                         subject(ObjectKind.SERVICE, "demo_web"),
@@ -293,7 +297,12 @@ class RevisionCommandsTest {
                 List.of(),
                 List.of(),
                 result,
-                Optional.empty());
+                Optional.empty(),
+                Optional.empty(),
+                "",
+                Optional.empty(),
+                LegacyText.revisionOrigin(number, message, restores.isPresent()),
+                Immutable.emptyMap());
     }
 
     @Test
@@ -344,7 +353,8 @@ class RevisionCommandsTest {
                 101,
                 StackPhase.ROLLED_BACK,
                 service("web")
-                        .progress(new Progress.RolledBack("on request", Samples.START))
+                        .progress(new Progress.RolledBack(
+                                new RolloutCause.Unrecognized("on request", false), Samples.START))
                         .task(serving(1))
                         .task(serving(2))
                         .build()));

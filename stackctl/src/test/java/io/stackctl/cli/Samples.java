@@ -19,6 +19,7 @@ import io.stackctl.cluster.Status;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskId;
 import io.stackctl.cluster.TaskKey;
+import io.stackctl.cluster.reason.RevisionOrigin;
 import io.stackctl.cluster.reason.TaskActivity;
 import io.stackctl.report.ServiceState;
 import io.stackctl.report.StackStatus;
@@ -26,6 +27,7 @@ import io.stackctl.spec.Command;
 import io.stackctl.spec.ContainerSpec;
 import io.stackctl.spec.EndpointMode;
 import io.stackctl.spec.Healthcheck;
+import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Lease;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.MountSpec;
@@ -70,7 +72,7 @@ public final class Samples {
                         1L << 32,
                         new TreeMap<>(),
                         1,
-                        Optional.of(new Node.Engine("20.10.24", "1.41", new TreeMap<>(), List.of()))),
+                        Optional.of(new Node.Engine("20.10.24", "1.41", new TreeMap<>(), List.of(), List.of()))),
                 new Node.NodeStatus(state, "", "10.0.0.1"),
                 START,
                 START);
@@ -101,7 +103,12 @@ public final class Samples {
                 List.of(),
                 List.of(),
                 result,
-                Optional.empty());
+                Optional.empty(),
+                Optional.empty(),
+                "",
+                Optional.empty(),
+                new RevisionOrigin.Requested(),
+                Immutable.emptyMap());
     }
 
     /** Builds a service. Defaults: two replicas of {@code app:1}, no health check, settled. */
@@ -223,7 +230,15 @@ public final class Samples {
                     START,
                     removing);
             var now = stopped ? service.stopped(progress, START) : service;
-            return new ServiceState(now.withCanary(canary), spec(), tasks, Optional.of("demo"));
+            return new ServiceState(
+                    now.withCanary(canary),
+                    spec(),
+                    tasks,
+                    Optional.of("demo"),
+                    Optional.empty(),
+                    Immutable.emptyMap(),
+                    Optional.empty(),
+                    List.of());
         }
 
         private ServiceSpec spec() {

@@ -9,6 +9,7 @@ import com.google.protobuf.ByteString;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Revision;
+import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.report.StackStatus;
 import io.stackctl.view.StackPhase;
 import io.stackctl.wire.Pairs;
@@ -181,7 +182,11 @@ class WriteCommandsTest {
     @Test
     void anUpdateOfAServiceThatFailsNamesTheRollback() {
         CommandRun.of(cluster, "service", "create", "-q", "-d", "--name", "web", "app:1");
-        var paused = new Progress.Paused(Progress.Direction.FORWARD, "task ended early", Samples.START);
+        var paused = new Progress.Paused(
+                Progress.Direction.FORWARD,
+                new RolloutCause.Unrecognized("task ended early", false),
+                Samples.START,
+                false);
         cluster.states.add(new StackStatus(
                 new Revision(105),
                 "web",
@@ -210,7 +215,11 @@ class WriteCommandsTest {
                 105,
                 StackPhase.PAUSED,
                 service("web")
-                        .progress(new Progress.Paused(Progress.Direction.FORWARD, "task ended early", Samples.START))
+                        .progress(new Progress.Paused(
+                                Progress.Direction.FORWARD,
+                                new RolloutCause.Unrecognized("task ended early", false),
+                                Samples.START,
+                                false))
                         .task(failed)
                         .build()));
         var run = CommandRun.of(cluster, "service", "update", "-q", "--image", "app:2", "web");

@@ -122,7 +122,10 @@ final class SimulatedFleet implements AutoCloseable {
                                 token,
                                 NodeAvailabilityMessage.NODE_AVAILABILITY_ACTIVE,
                                 name,
-                                "127.0.0.1:" + port.getLocalPort()),
+                                "127.0.0.1:" + port.getLocalPort(),
+                                Optional.empty(),
+                                "",
+                                List.of()),
                         List.of(manager));
         var file = directory.resolve(name);
         KnownManagers.write(file, joined.managers());
@@ -134,7 +137,8 @@ final class SimulatedFleet implements AutoCloseable {
                         256L << 30,
                         Immutable.emptyMap(),
                         LogFormat.HIGHEST,
-                        Optional.of(new Node.Engine("28.0.0", "1.48", Immutable.emptyMap(), List.of("Network/bridge"))))
+                        Optional.of(new Node.Engine(
+                                "28.0.0", "1.48", Immutable.emptyMap(), List.of("Network/bridge"), List.of())))
                 .with(Optional.of(new DataPath(FIRST_DATA_PATH.plus(number).toString(), 1500)))
                 .withServiceAddresses(true);
         var node = new SimulatedNode(

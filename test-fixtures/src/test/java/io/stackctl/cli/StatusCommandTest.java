@@ -144,7 +144,7 @@ class StatusCommandTest {
                         .filter(service -> service.due().isPresent())
                         .findFirst());
         cluster.commitElsewhere(new Change.PutService(
-                job.due(job.due().map(due -> new Due(Instant.EPOCH, due.cronWithZone())))));
+                job.due(job.due().map(due -> new Due(Instant.EPOCH, due.cronWithZone(), Optional.empty())))));
         Task task = Await.value(
                 "the run has started",
                 LIMIT,

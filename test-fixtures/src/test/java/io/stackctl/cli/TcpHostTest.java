@@ -10,6 +10,7 @@ import io.stackctl.cli.framework.GlobalOptions;
 import io.stackctl.cli.framework.Terminal;
 import io.stackctl.cluster.ClientId;
 import io.stackctl.cluster.ClusterId;
+import io.stackctl.cluster.ClusterSettings;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.RequestId;
@@ -104,7 +105,10 @@ class TcpHostTest {
                         5,
                         Duration.ofMinutes(5),
                         trust,
-                        Optional.empty()),
+                        Optional.empty(),
+                        ClusterSettings.DATA_PATH_PORT,
+                        ClusterSettings.DATA_PATH_RANGE,
+                        0),
                 LIMIT);
         own = credentials(Node.Role.MANAGER);
         port = open(own);

@@ -175,7 +175,7 @@ public final class IdleRuntime implements ContainerRuntime {
     public EngineDescription describe() throws RuntimeFailure {
         respond();
         return new EngineDescription(
-                new Node.Engine("28.0.0", "1.48", Immutable.emptyMap(), List.of("Network/bridge")),
+                new Node.Engine("28.0.0", "1.48", Immutable.emptyMap(), List.of("Network/bridge"), List.of()),
                 hostname,
                 new Platform("linux", "x86_64"),
                 64_000_000_000L,
@@ -191,7 +191,7 @@ public final class IdleRuntime implements ContainerRuntime {
         boolean present = StoredReference.parse(reference)
                 .map(image -> stored.names().contains(image.engineName()))
                 .orElseGet(() -> !absent.contains(reference));
-        return present ? Optional.of(new LocalImage(reference, List.of())) : Optional.empty();
+        return present ? Optional.of(new LocalImage(reference, List.of(), List.of())) : Optional.empty();
     }
 
     @Override
@@ -294,7 +294,14 @@ public final class IdleRuntime implements ContainerRuntime {
                 Optional.empty(),
                 false,
                 List.of(),
-                List.of());
+                List.of(),
+                "",
+                false,
+                Optional.empty(),
+                Immutable.emptyMap(),
+                Optional.empty(),
+                "",
+                Optional.empty());
     }
 
     @Override
@@ -335,7 +342,8 @@ public final class IdleRuntime implements ContainerRuntime {
             @Override
             public Optional<LogFrame> next() {
                 return unread.getAndSet(Optional.empty())
-                        .map(line -> new LogFrame(1, false, Bytes.of(line.getBytes(StandardCharsets.UTF_8))));
+                        .map(line ->
+                                new LogFrame(1, false, Bytes.of(line.getBytes(StandardCharsets.UTF_8)), "", false));
             }
 
             @Override

@@ -68,7 +68,8 @@ public final class LocalDaemon implements AutoCloseable {
                 "unix://" + directory.resolve("engine.sock"),
                 Optional.empty(),
                 Optional.of(metrics),
-                context);
+                context,
+                false);
         try {
             Files.createDirectories(directory);
             daemon = Optional.of(

@@ -14,6 +14,7 @@ import io.netty.handler.ssl.SslProvider;
 import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cluster.ClientId;
 import io.stackctl.cluster.ClusterId;
+import io.stackctl.cluster.ClusterSettings;
 import io.stackctl.cluster.Grant;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
@@ -213,7 +214,10 @@ class RpcAuthorizationTest {
                         5,
                         Duration.ofMinutes(5),
                         trust,
-                        Optional.empty()),
+                        Optional.empty(),
+                        ClusterSettings.DATA_PATH_PORT,
+                        ClusterSettings.DATA_PATH_RANGE,
+                        0),
                 LIMIT);
         var own = credentials(authority, MANAGER, Node.Role.MANAGER, CLUSTER, Trust.CERTIFICATE_LIFE);
         port = NodePort.open(
@@ -349,7 +353,10 @@ class RpcAuthorizationTest {
                 JoinToken.of(trust, role),
                 NodeAvailabilityMessage.NODE_AVAILABILITY_ACTIVE,
                 "host",
-                ":7946");
+                ":7946",
+                Optional.empty(),
+                "",
+                List.of());
         return new JoinClient(loops, InstantSource.system())
                 .join(request, List.of(address))
                 .credentials();

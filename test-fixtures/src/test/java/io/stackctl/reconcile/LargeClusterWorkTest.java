@@ -208,7 +208,8 @@ class LargeClusterWorkTest {
     }
 
     private static ClusterState nextRevision(ClusterState state) {
-        var applied = state.apply(new Transaction(state.revision(), Instant.EPOCH, "test", List.of(), List.of()));
+        var applied =
+                state.apply(new Transaction(state.revision(), Instant.EPOCH, "test", List.of(), List.of(), List.of()));
         return ((Applied.Ok) applied).state();
     }
 

@@ -141,13 +141,8 @@ public record ContainerDefinition(
             options = Immutable.sorted((Map<String, String>) options);
         }
 
-        public Endpoint(
-                String network, Ipv4Address address, SortedMap<String, String> options, Optional<Ipv6Address> ipv6) {
-            this(network, address, options, ipv6, Optional.empty());
-        }
-
         public Endpoint(String network, Ipv4Address address, SortedMap<String, String> options) {
-            this(network, address, options, Optional.empty());
+            this(network, address, options, Optional.empty(), Optional.empty());
         }
 
         /** Derived from the IP address, so that other nodes know it before the container exists. */

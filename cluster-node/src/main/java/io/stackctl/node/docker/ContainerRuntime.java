@@ -278,11 +278,7 @@ public interface ContainerRuntime extends AutoCloseable {
      * @param attributes what the log driver recorded with the line, in the engine's encoding
      * @param carriageReturn whether the terminator included a carriage return
      */
-    record LogFrame(long nanos, boolean stderr, Bytes text, String attributes, boolean carriageReturn) {
-        public LogFrame(long nanos, boolean stderr, Bytes text) {
-            this(nanos, stderr, text, "", false);
-        }
-    }
+    record LogFrame(long nanos, boolean stderr, Bytes text, String attributes, boolean carriageReturn) {}
 
     /**
      * Selects log lines.

@@ -76,44 +76,6 @@ public record ContainerState(
         anonymousVolumes = Immutable.sorted((Map<String, String>) anonymousVolumes);
     }
 
-    /** Creates a state without image and addresses. */
-    public ContainerState(
-            String container,
-            String name,
-            SortedMap<String, String> labels,
-            Condition condition,
-            long pid,
-            int exitCode,
-            boolean outOfMemory,
-            Optional<String> error,
-            Health health,
-            Optional<String> lastProbe,
-            boolean terminal,
-            List<Status.HostPort> hostPorts,
-            List<String> networks) {
-        this(
-                container,
-                name,
-                labels,
-                condition,
-                pid,
-                exitCode,
-                outOfMemory,
-                error,
-                health,
-                lastProbe,
-                terminal,
-                hostPorts,
-                networks,
-                "",
-                false,
-                Optional.empty(),
-                Immutable.emptyMap(),
-                Optional.empty(),
-                "",
-                Optional.empty());
-    }
-
     public Optional<String> label(String key) {
         return Optional.ofNullable(labels.get(key));
     }

@@ -17,11 +17,6 @@ public record LocalImage(String id, List<String> digests, List<String> volumes) 
         volumes = List.copyOf(volumes);
     }
 
-    /** Creates an image without volumes. */
-    public LocalImage(String id, List<String> digests) {
-        this(id, digests, List.of());
-    }
-
     public static LocalImage read(JsonNode json) {
         var digests = new ArrayList<String>();
         for (var name : json.path("RepoDigests")) {

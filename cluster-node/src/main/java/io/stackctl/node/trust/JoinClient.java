@@ -54,17 +54,7 @@ public final class JoinClient {
             String address,
             Optional<NodeCertificate> expiredCertificate,
             String dataPathAddress,
-            List<String> accepted) {
-        /** Creates the request of a host that is not a node yet, has one address, and accepts no hazard. */
-        public JoinParameters(
-                String requestId,
-                JoinToken token,
-                NodeAvailabilityMessage availability,
-                String hostname,
-                String address) {
-            this(requestId, token, availability, hostname, address, Optional.empty(), "", List.of());
-        }
-    }
+            List<String> accepted) {}
 
     /**
      * The result of joining.

@@ -14,6 +14,7 @@ import io.grpc.inprocess.InProcessServerBuilder;
 import io.grpc.stub.MetadataUtils;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClientId;
+import io.stackctl.cluster.ClusterSettings;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Grant;
 import io.stackctl.cluster.Node;
@@ -101,7 +102,10 @@ public final class ProcessCluster implements AutoCloseable {
                         5,
                         Duration.ofSeconds(5),
                         Authority.create(Instant.now()).trust(Trust.CERTIFICATE_LIFE),
-                        Optional.empty()),
+                        Optional.empty(),
+                        ClusterSettings.DATA_PATH_PORT,
+                        ClusterSettings.DATA_PATH_RANGE,
+                        0),
                 LIMIT);
         bench = new WorkerFixture(directory.resolve("secrets"));
         bench.engine.mapRootToCurrentUser();
@@ -182,7 +186,7 @@ public final class ProcessCluster implements AutoCloseable {
         synchronized (store) {
             store.follow();
             store.applyFromElsewhere(
-                    new Transaction(state().revision(), state().at(), "test", List.of(), List.of(changes)));
+                    new Transaction(state().revision(), state().at(), "test", List.of(), List.of(changes), List.of()));
             store.lead();
         }
     }

@@ -5,6 +5,7 @@ import io.grpc.Server;
 import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.inprocess.InProcessServerBuilder;
 import io.stackctl.cluster.ClusterId;
+import io.stackctl.cluster.ClusterSettings;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Limits;
@@ -171,14 +172,17 @@ public final class ControlPlaneFixture implements AutoCloseable {
                 5,
                 Duration.ofSeconds(5),
                 Authority.create(Instant.now()).trust(Trust.CERTIFICATE_LIFE),
-                Optional.empty());
+                Optional.empty(),
+                ClusterSettings.DATA_PATH_PORT,
+                ClusterSettings.DATA_PATH_RANGE,
+                0);
         Replies.await(loop.submit(request));
         join();
     }
 
     private void join() throws InterruptedException {
         var description = NodeBuilder.node("host", 8L << 30, Instant.EPOCH).description();
-        loop.post(new Message.SessionStarted(NODE, 1, description, "192.0.2.1"));
+        loop.post(new Message.SessionStarted(NODE, 1, description, "192.0.2.1", false));
         // Tests compare states, so the node's own updates must not arrive in between.
         until(
                 "the node accepts tasks",

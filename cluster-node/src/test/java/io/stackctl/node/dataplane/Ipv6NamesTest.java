@@ -3,6 +3,7 @@ package io.stackctl.node.dataplane;
 import static io.stackctl.fixtures.AssignmentBuilder.task;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stackctl.cluster.ClusterSettings;
 import io.stackctl.cluster.NetworkId;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Revision;
@@ -57,7 +58,8 @@ class Ipv6NamesTest {
                         Immutable.sorted(paths),
                         Collections.emptySortedSet(),
                         Immutable.emptyMap(),
-                        Immutable.sorted(ipv6)));
+                        Immutable.sorted(ipv6)),
+                ClusterSettings.WIREGUARD_PORT);
     }
 
     private static NodeDnsDirectory names(boolean here, String subnet) {

@@ -68,7 +68,12 @@ final class NodeNetworkTest {
                         Optional.empty(),
                         frontend.service(),
                         service,
-                        frontend.backends())));
+                        frontend.backends(),
+                        List.of(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        false,
+                        Optional.empty())));
     }
 
     private List<Integer> served() {

@@ -2,6 +2,7 @@ package io.stackctl.node.dataplane;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stackctl.cluster.ClusterSettings;
 import io.stackctl.cluster.NetworkId;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Revision;
@@ -10,6 +11,7 @@ import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.view.NodePicture;
 import io.stackctl.view.Transit;
+import io.stackctl.view.TransitNodes;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;
@@ -44,11 +46,13 @@ class RemovedAddressesTest {
                 Optional.of(new Transit(
                         address("198.19.0.1"),
                         4789,
-                        nodes,
                         Transit.USUAL_PREFIX,
-                        Immutable.sorted(Stream.of(down)
-                                .map(RemovedAddressesTest::address)
-                                .toList()))),
+                        new TransitNodes(
+                                nodes,
+                                Immutable.sorted(Stream.of(down)
+                                        .map(RemovedAddressesTest::address)
+                                        .toList())),
+                        ClusterSettings.WIREGUARD_PORT)),
                 Immutable.emptyMap());
     }
 

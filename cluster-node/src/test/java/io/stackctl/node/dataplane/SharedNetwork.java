@@ -16,6 +16,7 @@ import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.SpecVersion;
 import io.stackctl.cluster.Status;
+import io.stackctl.cluster.StopCause;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskAddress;
 import io.stackctl.cluster.TaskId;
@@ -102,7 +103,12 @@ final class SharedNetwork {
                 Instant.EPOCH,
                 false,
                 Immutable.sorted(Map.of(NETWORK, vip)),
-                List.of());
+                List.of(),
+                false,
+                Optional.empty(),
+                false,
+                Optional.empty(),
+                StopCause.BY_USER);
         commit(new Change.PutSpec(service.spec(), spec), new Change.PutService(service));
         return service;
     }

@@ -81,7 +81,10 @@ class TaskNamesTest {
                         0,
                         was.dataPath(),
                         true,
-                        was.networks()),
+                        was.networks(),
+                        List.of(),
+                        "",
+                        ""),
                 Instant.EPOCH)));
 
         assertThat(network.resolve(client, "db-renamed")).contains(List.of(address(db)));

@@ -2,6 +2,7 @@ package io.stackctl.node.store;
 
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterId;
+import io.stackctl.cluster.ClusterSettings;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.RequestId;
@@ -37,7 +38,10 @@ final class ClusterBootstrap {
                 TASK_HISTORY,
                 Duration.ofSeconds(5),
                 Authority.create(Instant.now()).trust(Trust.CERTIFICATE_LIFE),
-                Optional.empty());
+                Optional.empty(),
+                ClusterSettings.DATA_PATH_PORT,
+                ClusterSettings.DATA_PATH_RANGE,
+                0);
     }
 
     /** Returns the changes that create a cluster with all these managers in its first revision. */

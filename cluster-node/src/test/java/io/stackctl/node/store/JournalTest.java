@@ -21,7 +21,7 @@ class JournalTest {
     }
 
     private static Transaction transaction(long basedOn, RequestId... responses) {
-        return new Transaction(new Revision(basedOn), Instant.EPOCH, "", List.of(responses), List.of());
+        return new Transaction(new Revision(basedOn), Instant.EPOCH, "", List.of(responses), List.of(), List.of());
     }
 
     @Test

@@ -184,7 +184,12 @@ class NewVotersTest {
                     Bytes.of(content),
                     Instant.EPOCH);
             var transaction = new Transaction(
-                    state.revision(), Instant.EPOCH, "large", List.of(), List.of(new Change.PutConfig(config)));
+                    state.revision(),
+                    Instant.EPOCH,
+                    "large",
+                    List.of(),
+                    List.of(new Change.PutConfig(config)),
+                    List.of());
             leader.store().propose(transaction, leader.leads().orElse(0L));
         }
     }

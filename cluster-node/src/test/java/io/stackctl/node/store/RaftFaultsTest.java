@@ -193,6 +193,6 @@ class RaftFaultsTest {
                 Bytes.of(request.value().getBytes(StandardCharsets.UTF_8)),
                 AT);
         return new Transaction(
-                state.revision(), AT, "write", List.of(request), List.of(new Change.PutConfig(register)));
+                state.revision(), AT, "write", List.of(request), List.of(new Change.PutConfig(register)), List.of());
     }
 }

@@ -150,7 +150,7 @@ final class RaftGroup implements AutoCloseable {
         }
         var request = List.of(new RequestId("found"));
         try {
-            var found = new Transaction(state.revision(), Instant.EPOCH, "found", request, changes);
+            var found = new Transaction(state.revision(), Instant.EPOCH, "found", request, changes, List.of());
             return leader.store().propose(found, term.get()) instanceof ProposalOutcome.Applied;
         } catch (InterruptedException e) {
             throw new IllegalStateException("the test was interrupted", e);

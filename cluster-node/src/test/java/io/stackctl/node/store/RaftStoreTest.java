@@ -197,7 +197,8 @@ class RaftStoreTest {
         try (var store = store()) {
             store.start(recorder);
             long term = recorder.awaitTerm();
-            var odd = new Transaction(Revision.ZERO, Instant.EPOCH, "half a character \ud800", List.of(), List.of());
+            var odd = new Transaction(
+                    Revision.ZERO, Instant.EPOCH, "half a character \ud800", List.of(), List.of(), List.of());
             assertThat(store.propose(odd, term))
                     .isInstanceOfSatisfying(
                             ProposalOutcome.Refused.class,

@@ -82,7 +82,8 @@ class StoredFormatsTest {
                 Instant.ofEpochSecond(1_800_000_000, 7),
                 "golden",
                 List.of(new RequestId("r")),
-                changes);
+                changes,
+                List.of());
         Files.createDirectories(DIRECTORY);
         Files.write(entry(LogFormat.HIGHEST), LogFormat.encode(transaction, LogFormat.HIGHEST));
         var state = ClusterState.EMPTY
@@ -175,8 +176,8 @@ class StoredFormatsTest {
                 List.of(),
                 List.of(
                         new Change.PutVolume(volume(released).withStandby(Optional.of(standby))),
-                        new Change.PutTask(
-                                task.reporting(task.status().withTypedWarnings(List.of(WRITER.warning()))))));
+                        new Change.PutTask(task.reporting(task.status().withTypedWarnings(List.of(WRITER.warning()))))),
+                List.of());
     }
 
     private static Transaction read(Path entry) throws Exception {

@@ -55,7 +55,7 @@ class TransactionDryRunTest {
         state = state.with(new Change.PutSettings(state.settings().withFormat(format)));
         var put = new Change.PutTask(task.reporting(task.status().warning(warnings)));
         return TransactionDryRun.of(
-                state, new Transaction(state.revision(), Instant.EPOCH, "test", List.of(), List.of(put)));
+                state, new Transaction(state.revision(), Instant.EPOCH, "test", List.of(), List.of(put), List.of()));
     }
 
     @Test
@@ -86,7 +86,8 @@ class TransactionDryRunTest {
         var state = ClusterState.EMPTY;
 
         assertThat(TransactionDryRun.of(
-                        state, new Transaction(state.revision(), Instant.EPOCH, "found", List.of(), List.of(put))))
+                        state,
+                        new Transaction(state.revision(), Instant.EPOCH, "found", List.of(), List.of(put), List.of())))
                 .isInstanceOf(TransactionDryRun.Passed.class);
     }
 
@@ -105,7 +106,13 @@ class TransactionDryRunTest {
         var node = NodeCodec.fromMessage(released).with(status, Instant.EPOCH);
         var passed = (TransactionDryRun.Passed) TransactionDryRun.of(
                 state,
-                new Transaction(state.revision(), Instant.EPOCH, "test", List.of(), List.of(new Change.PutNode(node))));
+                new Transaction(
+                        state.revision(),
+                        Instant.EPOCH,
+                        "test",
+                        List.of(),
+                        List.of(new Change.PutNode(node)),
+                        List.of()));
         assertThat(state.apply(LogFormat.decode(passed.entry().toArray()))).isEqualTo(new Applied.Ok(passed.after()));
         return passed.after().nodes().get(node.id()).orElseThrow().status().sync();
     }

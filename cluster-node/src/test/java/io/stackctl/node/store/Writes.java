@@ -54,7 +54,7 @@ final class Writes {
             changes.add(new Change.RemoveConfig(config(number - KEPT)));
             changes.add(new Change.RemoveAnswers(new Revision(number - KEPT)));
         }
-        return new Transaction(state.revision(), AT, "write " + number, List.of(request(number)), changes);
+        return new Transaction(state.revision(), AT, "write " + number, List.of(request(number)), changes, List.of());
     }
 
     /** Describes what is wrong with the state; empty if it holds all recent writes unchanged. */

@@ -30,28 +30,4 @@ public record Access(
         deviceRules = List.copyOf(deviceRules);
         numbers = Map.copyOf(numbers);
     }
-
-    /** Creates access without integer options. */
-    public Access(
-            List<NodeAccess.Device> devices,
-            List<String> deviceRules,
-            Optional<Long> sharedMemoryBytes,
-            NodeAccess.Namespaces namespaces,
-            Optional<String> cgroupParent,
-            Optional<String> runtime,
-            Optional<String> networkMode,
-            Optional<Located<String>> platform,
-            PullPolicy pull) {
-        this(
-                devices,
-                deviceRules,
-                sharedMemoryBytes,
-                namespaces,
-                cgroupParent,
-                runtime,
-                networkMode,
-                platform,
-                pull,
-                Map.of());
-    }
 }

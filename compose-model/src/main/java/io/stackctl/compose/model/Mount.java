@@ -18,16 +18,6 @@ public record Mount(
         boolean readOnly,
         Options options,
         Optional<ProjectBind> project) {
-    /** Creates a mount without {@link ProjectBind} settings. */
-    public Mount(
-            Span span,
-            Located<String> type,
-            Optional<Located<String>> source,
-            String target,
-            boolean readOnly,
-            Options options) {
-        this(span, type, source, target, readOnly, options, Optional.empty());
-    }
 
     /**
      * The settings that determine how a project's bind mount is deployed.

@@ -19,21 +19,6 @@ public record Network(
         List<Pool> pools,
         Optional<String> ipamDriver,
         boolean ipv6) {
-    /** Creates an IPv4-only network. */
-    public Network(
-            String key,
-            Span span,
-            boolean external,
-            Optional<Located<String>> name,
-            Optional<String> driver,
-            SortedMap<String, String> driverOptions,
-            boolean internal,
-            boolean attachable,
-            SortedMap<String, String> labels,
-            List<Pool> pools,
-            Optional<String> ipamDriver) {
-        this(key, span, external, name, driver, driverOptions, internal, attachable, labels, pools, ipamDriver, false);
-    }
 
     public Network {
         pools = List.copyOf(pools);

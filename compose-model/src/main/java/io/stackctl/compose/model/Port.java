@@ -18,20 +18,4 @@ public record Port(
         Optional<Located<String>> mode,
         Optional<String> hostAddress,
         Optional<Located<Duration>> parkTimeout,
-        Optional<Located<String>> proxyProtocol) {
-    public Port(
-            Span span,
-            Optional<Long> target,
-            Optional<Long> published,
-            Optional<Located<String>> protocol,
-            Optional<Located<String>> mode,
-            Optional<String> hostAddress) {
-        this(span, target, published, protocol, mode, hostAddress, Optional.empty(), Optional.empty());
-    }
-
-    /** @deprecated Use {@link #parkTimeout}. */
-    @Deprecated
-    public Optional<Located<Duration>> park() {
-        return parkTimeout;
-    }
-}
+        Optional<Located<String>> proxyProtocol) {}

@@ -13,16 +13,4 @@ public record Volume(
         Optional<String> driver,
         SortedMap<String, String> driverOptions,
         SortedMap<String, String> labels,
-        boolean disposable) {
-    /** Creates a volume without {@code x-disposable}. */
-    public Volume(
-            String key,
-            Span span,
-            boolean external,
-            Optional<Located<String>> name,
-            Optional<String> driver,
-            SortedMap<String, String> driverOptions,
-            SortedMap<String, String> labels) {
-        this(key, span, external, name, driver, driverOptions, labels, false);
-    }
-}
+        boolean disposable) {}

@@ -66,23 +66,8 @@ public record ListeningPorts(
         udp = limited(udp);
     }
 
-    public ListeningPorts(
-            List<Integer> open,
-            List<Integer> closed,
-            List<Integer> unreachable,
-            List<Integer> incidental,
-            List<Integer> udp,
-            List<Binding> bindings) {
-        this(open, closed, unreachable, incidental, udp, bindings, false);
-    }
-
-    public ListeningPorts(
-            List<Integer> open, List<Integer> closed, List<Integer> unreachable, List<Integer> incidental) {
-        this(open, closed, unreachable, incidental, List.of(), List.of());
-    }
-
     public ListeningPorts(List<Integer> open, List<Integer> closed) {
-        this(open, closed, List.of(), List.of());
+        this(open, closed, List.of(), List.of(), List.of(), List.of(), false);
     }
 
     public static boolean isEphemeral(int port) {

@@ -3,6 +3,7 @@ package io.stackctl.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.stackctl.cluster.ClusterSettings;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.view.Comparisons;
 import io.stackctl.view.Transit;
@@ -37,7 +38,8 @@ class TransitCodecTest {
                 A,
                 4789,
                 Transit.USUAL_PREFIX,
-                new TransitNodes(new TreeMap<>(nodes), new TreeSet<>(down), new TreeMap<>(keys), new TreeSet<>(ipv6)));
+                new TransitNodes(new TreeMap<>(nodes), new TreeSet<>(down), new TreeMap<>(keys), new TreeSet<>(ipv6)),
+                ClusterSettings.WIREGUARD_PORT);
     }
 
     @Test

@@ -115,12 +115,7 @@ public final class Responses {
             Map<SpecKey, ServiceSpec> specs,
             List<Node> nodes,
             List<String> notFound,
-            Set<String> pinnedVolumes) {
-        public Tasks(
-                List<ServiceState> services, Map<SpecKey, ServiceSpec> specs, List<Node> nodes, List<String> notFound) {
-            this(services, specs, nodes, notFound, Set.of());
-        }
-    }
+            Set<String> pinnedVolumes) {}
 
     /**
      * A list of nodes. {@code leader} is empty if there is no leader; {@code unreachable} lists the managers that do not
@@ -133,10 +128,6 @@ public final class Responses {
             List<String> unreachable,
             List<String> needingRotation,
             Grant grant) {
-        public Nodes(
-                List<Node> nodes, String self, String leader, List<String> unreachable, List<String> needingRotation) {
-            this(nodes, self, leader, unreachable, needingRotation, Grant.ADMIN);
-        }
 
         public boolean isReachable(Node manager) {
             return !unreachable.contains(manager.id().value());

@@ -9,6 +9,7 @@ import io.stackctl.report.ReleaseFacts.WitnessedTask;
 import io.stackctl.report.ServiceState;
 import io.stackctl.report.TaskDescriptions;
 import io.stackctl.rollout.SlotHealth;
+import io.stackctl.spec.Immutable;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -90,7 +91,14 @@ final class TaskFailures {
     private void remember(ServiceState service, Task task) {
         if (witnessed.size() < Limits.MAX_FAILED_TASKS || witnessed.containsKey(task.id())) {
             var alone = new ServiceState(
-                    service.service(), service.spec(), List.of(task), service.stackName(), service.previousSpec());
+                    service.service(),
+                    service.spec(),
+                    List.of(task),
+                    service.stackName(),
+                    service.previousSpec(),
+                    Immutable.emptyMap(),
+                    Optional.empty(),
+                    List.of());
             witnessed.put(task.id(), new WitnessedTask(alone, task));
         }
     }

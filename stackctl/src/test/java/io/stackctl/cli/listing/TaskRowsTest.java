@@ -14,10 +14,12 @@ import io.stackctl.fixtures.NodeBuilder;
 import io.stackctl.fixtures.SpecBuilder;
 import io.stackctl.report.ServiceState;
 import io.stackctl.spec.Constraint;
+import io.stackctl.spec.Immutable;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class TaskRowsTest {
@@ -57,9 +59,13 @@ class TaskRowsTest {
                         .constraint(new Constraint("node.hostname", Constraint.Operator.EQUAL, "old"))
                         .build(),
                 List.of(tasks),
-                Optional.empty());
+                Optional.empty(),
+                Optional.empty(),
+                Immutable.emptyMap(),
+                Optional.empty(),
+                List.of());
         return TaskRows.of(
-                        new Responses.Tasks(List.of(service), Map.of(), List.of(node), List.of()),
+                        new Responses.Tasks(List.of(service), Map.of(), List.of(node), List.of(), Set.of()),
                         TaskRows.filters(List.of()),
                         new TaskRows.Options(false, false, true, false, NOW))
                 .toString();

@@ -13,6 +13,7 @@ import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Revision;
+import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.plan.Effect;
 import io.stackctl.plan.FieldChange;
 import io.stackctl.plan.ObjectKind;
@@ -53,7 +54,7 @@ class ProgressTest {
                             new Subject(ObjectKind.SERVICE, "demo_redis", "sid-redis"),
                             PlanStep.Keep.Reason.UNCHANGED)));
     private static final Progress FORWARD = new Progress.Rolling(
-            Progress.Direction.FORWARD, START, new Birth(new Revision(100), 0), 2, Optional.empty());
+            Progress.Direction.FORWARD, START, new Birth(new Revision(100), 0), Optional.empty(), 2);
 
     private static final StackStatus STARTING = status(
             101,
@@ -204,7 +205,11 @@ class ProgressTest {
     @Test
     void aRollbackIsReportedWithItsReason() {
         var back = new Progress.Rolling(
-                Progress.Direction.BACK, START, new Birth(new Revision(110), 0), 2, Optional.of("1 of 2 tasks failed"));
+                Progress.Direction.BACK,
+                START,
+                new Birth(new Revision(110), 0),
+                Optional.of(new RolloutCause.Unrecognized("1 of 2 tasks failed", false)),
+                2);
         var status =
                 status(110, StackPhase.ROLLING, service("web").progress(back).build());
         assertThat(ProgressEvents.between(Optional.of(STARTING), status, EXPECTED))

@@ -14,6 +14,7 @@ import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Revision;
+import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.plan.Effect;
 import io.stackctl.plan.FieldChange;
 import io.stackctl.plan.ObjectKind;
@@ -59,7 +60,7 @@ class UpdateProgressTest {
         return service("web")
                 .checked()
                 .version(2)
-                .progress(new Progress.Rolling(direction, START, new Birth(new Revision(100), 0), 2, Optional.empty()))
+                .progress(new Progress.Rolling(direction, START, new Birth(new Revision(100), 0), Optional.empty(), 2))
                 .task(serving(1).version(2));
     }
 
@@ -210,7 +211,7 @@ class UpdateProgressTest {
 
     @Test
     void aRolloutThatEndsBeforeTheFirstStatusStillShowsItsCount() {
-        var done = new Progress.RolledBack("rolled back" + Progress.RolledBack.ON_REQUEST, START);
+        var done = new Progress.RolledBack(new RolloutCause.RollbackRequested(Optional.empty()), START);
         StackStatus updated = status(
                 101,
                 StackPhase.SETTLED,
@@ -242,7 +243,7 @@ class UpdateProgressTest {
 
     @Test
     void aRequestedRollbackHasNoFailureMarkWhileOtherServicesAreBusy() {
-        var done = new Progress.RolledBack("rolled back" + Progress.RolledBack.ON_REQUEST, START);
+        var done = new Progress.RolledBack(new RolloutCause.RollbackRequested(Optional.empty()), START);
         StackStatus status =
                 rolling(service("web").progress(done).task(serving(1)).task(serving(2)));
 

@@ -42,7 +42,11 @@ class VerdictTest {
             .task(task(2, io.stackctl.cluster.Phase.STARTING))
             .build();
     private static final Progress BACK = new Progress.Rolling(
-            Progress.Direction.BACK, START, new Birth(new Revision(110), 0), 2, Optional.of("too many failures"));
+            Progress.Direction.BACK,
+            START,
+            new Birth(new Revision(110), 0),
+            Optional.of(new RolloutCause.Unrecognized("too many failures", false)),
+            2);
 
     private static final ServiceState FAILED_ONCE = oneShot(task(1, io.stackctl.cluster.Phase.FAILED)
             .desired(Desired.SHUTDOWN)
@@ -109,14 +113,19 @@ class VerdictTest {
                             StackPhase.PAUSED,
                             new Verdict.Failed(List.of(stopped("update paused"))),
                             service("web")
-                                    .progress(new Progress.Paused(Progress.Direction.FORWARD, "update paused", START))
+                                    .progress(new Progress.Paused(
+                                            Progress.Direction.FORWARD,
+                                            new RolloutCause.Unrecognized("update paused", false),
+                                            START,
+                                            false))
                                     .build()),
                     of(
                             "the stack was rolled back",
                             StackPhase.ROLLED_BACK,
                             new Verdict.RolledBack(List.of(stopped("task 3 failed"))),
                             service("web")
-                                    .progress(new Progress.RolledBack("task 3 failed", START))
+                                    .progress(new Progress.RolledBack(
+                                            new RolloutCause.Unrecognized("task 3 failed", false), START))
                                     .build()),
                     of("the stack is gone", StackPhase.ABSENT, new Verdict.Removed()),
                     of("the stack is being removed", StackPhase.REMOVING, new Verdict.Removed(), WHOLE),
@@ -149,7 +158,10 @@ class VerdictTest {
                                     Optional.of("revision 43 failed: service new: exit 1"),
                                     service("web")
                                             .progress(new Progress.Paused(
-                                                    Progress.Direction.BACK, "task 3 failed", START))
+                                                    Progress.Direction.BACK,
+                                                    new RolloutCause.Unrecognized("task 3 failed", false),
+                                                    START,
+                                                    false))
                                             .build()),
                             new Verdict.Failed(List.of(UNDONE, stopped("task 3 failed")))),
                     new Case(

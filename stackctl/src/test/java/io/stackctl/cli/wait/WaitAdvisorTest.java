@@ -33,7 +33,7 @@ class WaitAdvisorTest {
         var start = new Birth(new Revision(100), 0);
         return service("web")
                 .version(2)
-                .progress(new Progress.Rolling(Progress.Direction.FORWARD, START, start, 2, Optional.empty()));
+                .progress(new Progress.Rolling(Progress.Direction.FORWARD, START, start, Optional.empty(), 2));
     }
 
     private static StackStatus at(int second, ServiceBuilder service) {

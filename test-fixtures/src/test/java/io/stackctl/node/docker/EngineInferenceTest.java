@@ -91,7 +91,7 @@ class EngineInferenceTest {
                 .networks()
                 .firstEntry()
                 .getValue();
-        var tunnel = Optional.of(new Tunnel(new Vxlan(Vxlan.FIRST, 1450), 4789));
+        var tunnel = Optional.of(new Tunnel(new Vxlan(Vxlan.FIRST, 1450, false), 4789));
         var network = new NetworkAssignment(
                 new NetworkId(id), plain.spec(), plain.subnet(), plain.gateway(), tunnel, range, ipv6);
         runtime.ensureNetwork(network);

@@ -11,6 +11,7 @@ import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskId;
 import io.stackctl.cluster.TaskKey;
 import io.stackctl.report.ServiceState;
+import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.Pace;
 import io.stackctl.spec.PortSpec;
@@ -18,6 +19,7 @@ import io.stackctl.spec.Restart;
 import io.stackctl.spec.Rollout;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.ServiceSpec.Dependencies;
+import io.stackctl.spec.SubmittedForm;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -115,7 +117,8 @@ public final class AlteredRecords {
                 spec.dependencies(),
                 spec.forceUpdate(),
                 spec.preDeploy(),
-                spec.schedule());
+                spec.schedule(),
+                SubmittedForm.NONE);
     }
 
     static ServiceSpec with(ServiceSpec spec, Rollout update, Rollout rollback, Pace pace) {
@@ -141,7 +144,8 @@ public final class AlteredRecords {
                 dependencies,
                 spec.forceUpdate(),
                 spec.preDeploy(),
-                spec.schedule());
+                spec.schedule(),
+                SubmittedForm.NONE);
     }
 
     public static ServiceSpec withPort(ServiceSpec spec, int published) {
@@ -164,7 +168,8 @@ public final class AlteredRecords {
                 spec.dependencies(),
                 spec.forceUpdate(),
                 spec.preDeploy(),
-                spec.schedule());
+                spec.schedule(),
+                SubmittedForm.NONE);
     }
 
     static ServiceState firstSlots(ServiceState service) {
@@ -174,7 +179,15 @@ public final class AlteredRecords {
         var tasks = service.tasks().stream()
                 .filter(task -> task.slot() instanceof Slot.Replica(int number) && number <= replicas)
                 .toList();
-        return new ServiceState(service.service(), service.spec(), tasks, service.stackName());
+        return new ServiceState(
+                service.service(),
+                service.spec(),
+                tasks,
+                service.stackName(),
+                Optional.empty(),
+                Immutable.emptyMap(),
+                Optional.empty(),
+                List.of());
     }
 
     static List<Task> others(ClusterState state, Task task) {

@@ -297,7 +297,10 @@ public final class FaultInjector {
                 before.heapBytes(),
                 before.dataPath(),
                 before.serviceAddresses(),
-                before.networks());
+                before.networks(),
+                List.of(),
+                "",
+                "");
     }
 
     private void comeBack(NodeId node, Agent agent, boolean rebooted) {

@@ -25,6 +25,7 @@ import io.stackctl.simulation.invariant.Violation;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -268,7 +269,9 @@ public final class Leader {
         var observations = new TreeMap<NodeId, NodeSight>();
         received.forEach(
                 (node, when) -> observations.put(node, new NodeSight(!World.down(state, node), appliedBy(node), when)));
-        return new Observed(world.now, since, observations, new EveryMinute()).withWallOffset(wallOffset);
+        return new Observed(
+                        world.now, since, observations, new EveryMinute(), Collections.emptySortedSet(), Duration.ZERO)
+                .withWallOffset(wallOffset);
     }
 
     /** Checks that a tick gives the same result with and without the memo. */

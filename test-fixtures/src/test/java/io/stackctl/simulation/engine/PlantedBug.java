@@ -29,6 +29,7 @@ import io.stackctl.spec.ServiceSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -130,7 +131,13 @@ public enum PlantedBug {
                     .keys()
                     .forEach(id -> observations.put(
                             id, new Observed.NodeSight(true, new Revision(Long.MAX_VALUE), observed.now())));
-            return new Observed(observed.now(), observed.since(), observations, observed.cronEvaluator())
+            return new Observed(
+                            observed.now(),
+                            observed.since(),
+                            observations,
+                            observed.cronEvaluator(),
+                            Collections.emptySortedSet(),
+                            Duration.ZERO)
                     .withWallOffset(observed.wallOffset());
         }
     },
@@ -192,7 +199,13 @@ public enum PlantedBug {
     LEASE_COUNTED_FROM_BEFORE_THE_ELECTION {
         @Override
         Observed seen(ClusterState state, Observed observed) {
-            return new Observed(observed.now(), Instant.EPOCH, observed.nodes(), observed.cronEvaluator())
+            return new Observed(
+                            observed.now(),
+                            Instant.EPOCH,
+                            observed.nodes(),
+                            observed.cronEvaluator(),
+                            Collections.emptySortedSet(),
+                            Duration.ZERO)
                     .withWallOffset(observed.wallOffset());
         }
     },

@@ -13,6 +13,8 @@ import io.stackctl.cluster.SpecVersion;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackId;
 import io.stackctl.cluster.StackRevision;
+import io.stackctl.cluster.reason.RevisionOrigin;
+import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.plan.Contents;
 import io.stackctl.plan.DeployOptions;
 import io.stackctl.plan.PlanContext;
@@ -199,8 +201,8 @@ public final class Requests {
                 Progress.Direction.BACK,
                 world.now,
                 new Birth(world.state.revision().next(), 0),
-                slots(spec),
-                Optional.of("asked for"));
+                Optional.of(new RolloutCause.Unrecognized("asked for", false)),
+                slots(spec));
         world.leader.request(new Change.PutService(service.back(before, rolling, world.now)));
     }
 
@@ -263,7 +265,12 @@ public final class Requests {
                 List.of(),
                 List.of(),
                 StackRevision.Result.ROLLING,
-                onFailure));
+                onFailure,
+                Optional.empty(),
+                "",
+                Optional.empty(),
+                new RevisionOrigin.Requested(),
+                Immutable.emptyMap()));
         world.leader.request(new Change.PutStack(live.withRevisions(revisions)));
     }
 
@@ -287,7 +294,7 @@ public final class Requests {
 
     private Progress rolling(ServiceSpec spec) {
         var born = new Birth(world.state.revision().next(), 0);
-        return new Progress.Rolling(Progress.Direction.FORWARD, world.now, born, slots(spec), Optional.empty());
+        return new Progress.Rolling(Progress.Direction.FORWARD, world.now, born, Optional.empty(), slots(spec));
     }
 
     private int slots(ServiceSpec spec) {

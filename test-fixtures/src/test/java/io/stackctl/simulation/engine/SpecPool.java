@@ -10,6 +10,7 @@ import io.stackctl.spec.Rollout;
 import io.stackctl.spec.Schedule;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.ServiceSpec.Dependencies.Condition;
+import io.stackctl.spec.SubmittedForm;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -218,7 +219,8 @@ public final class SpecPool {
                 spec.dependencies(),
                 spec.forceUpdate(),
                 spec.preDeploy(),
-                spec.schedule());
+                spec.schedule(),
+                SubmittedForm.NONE);
     }
 
     private String badImage() {

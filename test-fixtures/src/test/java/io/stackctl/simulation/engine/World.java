@@ -164,7 +164,7 @@ public final class World {
 
     /** Commits a transaction and sends the new state to the agents. */
     void commit(List<Change> changes) {
-        var transaction = new Transaction(state.revision(), now, "simulation", List.of(), changes);
+        var transaction = new Transaction(state.revision(), now, "simulation", List.of(), changes, List.of());
         var applied = state.apply(transaction);
         if (!(applied instanceof Applied.Ok(var next))) {
             throw new Violation("stale: " + applied);

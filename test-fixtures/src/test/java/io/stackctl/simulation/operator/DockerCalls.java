@@ -11,6 +11,7 @@ import io.stackctl.node.control.request.Lookup;
 import io.stackctl.node.control.request.NetworkRequests;
 import io.stackctl.node.control.request.PartOfStack;
 import io.stackctl.node.control.request.ServiceRequests;
+import io.stackctl.plan.Consent;
 import io.stackctl.plan.ObjectKind;
 import io.stackctl.simulation.engine.World;
 import io.stackctl.simulation.invariant.Violation;
@@ -43,7 +44,7 @@ final class DockerCalls {
         }
         if (Lookup.network(world.leader.withPendingRequests(), file.network().name())
                         .isEmpty()
-                && !part(new NetworkRequests.Create(handlers.id(), file.network()), stack)) {
+                && !part(new NetworkRequests.Create(handlers.id(), file.network(), Consent.NONE), stack)) {
             return sent;
         }
         var content = Bytes.of(new byte[] {1});
@@ -57,6 +58,7 @@ final class DockerCalls {
                                 file.secret(),
                                 file.labels(),
                                 content,
+                                Optional.empty(),
                                 Optional.empty()),
                         stack)) {
             return sent;

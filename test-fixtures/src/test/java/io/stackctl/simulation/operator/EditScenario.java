@@ -15,6 +15,7 @@ import io.stackctl.node.control.request.NodeRequests;
 import io.stackctl.node.control.request.OperateServices;
 import io.stackctl.node.control.request.RebalanceServices;
 import io.stackctl.node.control.request.StackRequests;
+import io.stackctl.plan.Consent;
 import io.stackctl.plan.ObjectKind;
 import io.stackctl.plan.RollbackOptions;
 import io.stackctl.plan.ServiceOperations;
@@ -129,7 +130,7 @@ public final class EditScenario {
             var pool = new NetworkSpec.Pool(subnet, Optional.empty(), Optional.empty());
             var network = new NetworkSpec(
                     name, "overlay", Immutable.emptyMap(), false, false, Immutable.emptyMap(), List.of(pool));
-            require(handlers, new NetworkRequests.Create(handlers.id(), network));
+            require(handlers, new NetworkRequests.Create(handlers.id(), network, Consent.NONE));
             for (ObjectKind kind : List.of(ObjectKind.SECRET, ObjectKind.CONFIG)) {
                 require(
                         handlers,
@@ -139,6 +140,7 @@ public final class EditScenario {
                                 name,
                                 Immutable.emptyMap(),
                                 Bytes.of(new byte[] {1}),
+                                Optional.empty(),
                                 Optional.empty()));
             }
         }

@@ -178,8 +178,8 @@ public final class Operator {
     private boolean remove(ObjectKind kind, String name) {
         boolean removed = handlers.remove(
                 kind == ObjectKind.NETWORK
-                        ? new NetworkRequests.Remove(handlers.id(), List.of(name))
-                        : new ContentRequests.Remove(handlers.id(), kind, List.of(name)));
+                        ? new NetworkRequests.Remove(handlers.id(), List.of(name), false)
+                        : new ContentRequests.Remove(handlers.id(), kind, List.of(name), false));
         if (removed) {
             models.values().forEach(StackModel::objectRemoved);
         }
@@ -320,7 +320,7 @@ public final class Operator {
         if (viaDocker) {
             docker.removeStack(stack);
         } else {
-            var removed = handlers.query(new StackRequests.Remove(handlers.id(), List.of(stack)));
+            var removed = handlers.query(new StackRequests.Remove(handlers.id(), List.of(stack), false));
             Violation.unless(removed.isPresent(), "rm is refused: %s", handlers.refusal());
         }
     }
@@ -330,13 +330,14 @@ public final class Operator {
                 new NetworkSpec(name, "overlay", Immutable.emptyMap(), false, false, Immutable.emptyMap(), List.of());
         return handlers.query(
                         kind == ObjectKind.NETWORK
-                                ? new NetworkRequests.Create(handlers.id(), network)
+                                ? new NetworkRequests.Create(handlers.id(), network, Consent.NONE)
                                 : new ContentRequests.Create(
                                         handlers.id(),
                                         kind,
                                         name,
                                         Immutable.emptyMap(),
                                         Bytes.of(new byte[] {1}),
+                                        Optional.empty(),
                                         Optional.empty()))
                 .isPresent();
     }

@@ -14,6 +14,7 @@ import io.stackctl.node.control.request.NetworkRequests;
 import io.stackctl.node.control.request.ServiceRequests;
 import io.stackctl.node.control.request.StackRequests;
 import io.stackctl.node.trust.Principal;
+import io.stackctl.plan.Consent;
 import io.stackctl.plan.ObjectKind;
 import io.stackctl.plan.RollbackOptions;
 import io.stackctl.policy.SpecPolicy;
@@ -142,21 +143,28 @@ public final class ScopedClient {
             case CREATE_NETWORK ->
                 Optional.of(new NetworkRequests.Create(
                         handlers.id(),
-                        new NetworkSpec(name, "overlay", Immutable.emptyMap(), false, false, labels, List.of())));
+                        new NetworkSpec(name, "overlay", Immutable.emptyMap(), false, false, labels, List.of()),
+                        Consent.NONE));
             case CREATE_SECRET ->
                 Optional.of(new ContentRequests.Create(
-                        handlers.id(), ObjectKind.SECRET, name, labels, Bytes.of(new byte[] {1}), Optional.empty()));
+                        handlers.id(),
+                        ObjectKind.SECRET,
+                        name,
+                        labels,
+                        Bytes.of(new byte[] {1}),
+                        Optional.empty(),
+                        Optional.empty()));
             case UPDATE_SERVICE ->
                 Lookup.serviceByName(world.leader.withPendingRequests(), name).map(live -> {
                     var spec = world.leader.withPendingRequests().spec(live);
                     return handlers.update(live, spec.withForceUpdate(spec.forceUpdate() + 1), false);
                 });
             case REMOVE_SERVICE -> Optional.of(new ServiceRequests.Remove(handlers.id(), List.of(name)));
-            case REMOVE_NETWORK -> Optional.of(new NetworkRequests.Remove(handlers.id(), List.of(name)));
+            case REMOVE_NETWORK -> Optional.of(new NetworkRequests.Remove(handlers.id(), List.of(name), false));
             case ROLL_BACK_STACK ->
                 Optional.of(new StackRequests.Rollback(
                         handlers.id(), command.prefix(), new RollbackIntent.Back(), "", "", RollbackOptions.DEFAULT));
-            case REMOVE_STACK -> Optional.of(new StackRequests.Remove(handlers.id(), List.of(command.prefix())));
+            case REMOVE_STACK -> Optional.of(new StackRequests.Remove(handlers.id(), List.of(command.prefix()), false));
         };
     }
 
@@ -206,6 +214,7 @@ public final class ScopedClient {
         state.stacks()
                 .values()
                 .filter(stack -> STACKS.contains(stack.name()))
-                .forEach(stack -> handlers.query(new StackRequests.Remove(handlers.id(), List.of(stack.name()))));
+                .forEach(
+                        stack -> handlers.query(new StackRequests.Remove(handlers.id(), List.of(stack.name()), false)));
     }
 }

@@ -19,6 +19,7 @@ import io.stackctl.spec.Rollout;
 import io.stackctl.spec.Schedule;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.ServiceSpec.Dependencies.Condition;
+import io.stackctl.spec.SubmittedForm;
 import io.stackctl.spec.archive.ArchiveEntry;
 import io.stackctl.spec.archive.Manifest;
 import io.stackctl.spec.project.Colocation;
@@ -315,7 +316,8 @@ public final class ServiceFile {
                 0,
                 preDeploy.isEmpty() ? List.of() : List.of(Images.COMMAND, preDeploy),
                 Optional.of(new Schedule(EveryMinute.CRON, "UTC", Schedule.Overlap.SKIP, 1))
-                        .filter(_ -> kind == Kind.SCHEDULED));
+                        .filter(_ -> kind == Kind.SCHEDULED),
+                SubmittedForm.NONE);
     }
 
     private Mode mode() {

@@ -189,7 +189,7 @@ class DataHazardsTest {
     }
 
     private void remove() {
-        assertThat(handlers.query(new StackRequests.Remove(handlers.id(), List.of("shop"))))
+        assertThat(handlers.query(new StackRequests.Remove(handlers.id(), List.of("shop"), false)))
                 .isPresent();
         world.settle(Duration.ofSeconds(90));
     }

@@ -75,7 +75,7 @@ class DrainedServerTest {
 
     @Test
     void aTaskThatListensOnlyOnUdpMoves() {
-        var ports = new ListeningPorts(List.of(), List.of(), List.of(), List.of(), List.of(8125), List.of());
+        var ports = new ListeningPorts(List.of(), List.of(), List.of(), List.of(), List.of(8125), List.of(), false);
         Task first = reporting(server(), RUNNING.with(ports));
 
         drain(first);
@@ -266,7 +266,8 @@ class DrainedServerTest {
     }
 
     private static TaskActivity onLoopback(int port) {
-        return RUNNING.with(new ListeningPorts(List.of(), List.of(), List.of(port), List.of()));
+        return RUNNING.with(
+                new ListeningPorts(List.of(), List.of(), List.of(port), List.of(), List.of(), List.of(), false));
     }
 
     private Task reporting(ServiceSpec spec, TaskActivity activity) {

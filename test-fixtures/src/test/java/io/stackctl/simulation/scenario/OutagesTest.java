@@ -239,7 +239,7 @@ class OutagesTest {
     }
 
     private static ClusterState oneNode() {
-        var engine = new Node.Engine("28.0.0", "1.44", Immutable.emptyMap(), List.of());
+        var engine = new Node.Engine("28.0.0", "1.44", Immutable.emptyMap(), List.of(), List.of());
         var description = new Node.Description(
                 "n1",
                 new Platform("linux", "x86_64"),

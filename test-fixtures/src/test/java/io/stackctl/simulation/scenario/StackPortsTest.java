@@ -10,6 +10,7 @@ import io.stackctl.fixtures.NodeBuilder;
 import io.stackctl.fixtures.SpecBuilder;
 import io.stackctl.node.control.StatusWriter;
 import io.stackctl.node.control.request.NetworkRequests;
+import io.stackctl.plan.Consent;
 import io.stackctl.report.RolloutWaits;
 import io.stackctl.simulation.engine.Coverage;
 import io.stackctl.simulation.engine.Requests;
@@ -53,7 +54,7 @@ class StackPortsTest {
         var handlers = new Handlers(world);
         var network =
                 new NetworkSpec("back", "overlay", Immutable.emptyMap(), false, false, Immutable.emptyMap(), List.of());
-        assertThat(handlers.query(new NetworkRequests.Create(handlers.id(), network)))
+        assertThat(handlers.query(new NetworkRequests.Create(handlers.id(), network, Consent.NONE)))
                 .isPresent();
         world.observePorts();
         world.settle(Duration.ofSeconds(1));

@@ -15,6 +15,7 @@ import io.stackctl.cluster.copy.StatusCopy;
 import io.stackctl.cluster.reason.TaskError;
 import io.stackctl.fixtures.SpecBuilder;
 import io.stackctl.node.control.request.NetworkRequests;
+import io.stackctl.plan.Consent;
 import io.stackctl.simulation.engine.Coverage;
 import io.stackctl.simulation.engine.Images;
 import io.stackctl.simulation.engine.World;
@@ -69,7 +70,7 @@ class TargetPortsTest {
         world.observePorts();
         var network =
                 new NetworkSpec("back", "overlay", Immutable.emptyMap(), false, false, Immutable.emptyMap(), List.of());
-        assertThat(handlers.query(new NetworkRequests.Create(handlers.id(), network)))
+        assertThat(handlers.query(new NetworkRequests.Create(handlers.id(), network, Consent.NONE)))
                 .isPresent();
         world.settle(Duration.ofSeconds(1));
     }

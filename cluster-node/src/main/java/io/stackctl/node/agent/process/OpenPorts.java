@@ -56,11 +56,7 @@ public record OpenPorts(
 
     /** For external ports that listen on every address. */
     public OpenPorts(Set<Integer> external, Set<Integer> loopback) {
-        this(external, loopback, Set.of());
-    }
-
-    public OpenPorts(Set<Integer> external, Set<Integer> loopback, Set<Integer> udp) {
-        this(external, loopback, udp, List.of(), false, Optional.empty());
+        this(external, loopback, Set.of(), List.of(), false, Optional.empty());
     }
 
     private record Listener(int port, InetAddress address, long inode) {

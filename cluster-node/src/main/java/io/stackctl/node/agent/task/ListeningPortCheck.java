@@ -188,7 +188,8 @@ public final class ListeningPortCheck {
                                 || publishedUdpPorts(task).contains(port))
                         .sorted()
                         .toList(),
-                found.bindings());
+                found.bindings(),
+                false);
     }
 
     private static Set<Integer> publishedUdpPorts(TaskAssignment task) {

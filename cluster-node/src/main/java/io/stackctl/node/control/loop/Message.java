@@ -38,11 +38,7 @@ public sealed interface Message {
      * @param session the session's sequence number on this manager; later sessions have higher numbers
      */
     record SessionStarted(NodeId node, long session, Node.Description description, String address, boolean hostShutdown)
-            implements OfNode {
-        public SessionStarted(NodeId node, long session, Node.Description description, String address) {
-            this(node, session, description, address, false);
-        }
-    }
+            implements OfNode {}
 
     record HostShutdownAnnounced(NodeId node) implements OfNode {}
 

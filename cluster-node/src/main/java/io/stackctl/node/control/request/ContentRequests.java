@@ -44,15 +44,6 @@ public final class ContentRequests {
             Optional<String> templating,
             Optional<ContentVersion> archive)
             implements Request<Optional<String>> {
-        public Create(
-                RequestId id,
-                ObjectKind kind,
-                String name,
-                SortedMap<String, String> labels,
-                Bytes content,
-                Optional<String> templating) {
-            this(id, kind, name, labels, content, templating, Optional.empty());
-        }
 
         @Override
         public String reason() {
@@ -133,10 +124,6 @@ public final class ContentRequests {
     /** Removes secrets or configs. Each failed removal gets its own error. */
     public record Remove(RequestId id, ObjectKind kind, List<String> namesOrIds, boolean stepwise)
             implements Request<List<Removal>> {
-        /** A removal that is not a step of {@code docker stack rm}. */
-        public Remove(RequestId id, ObjectKind kind, List<String> namesOrIds) {
-            this(id, kind, namesOrIds, false);
-        }
 
         @Override
         public String reason() {

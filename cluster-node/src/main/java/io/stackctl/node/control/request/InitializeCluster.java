@@ -57,40 +57,6 @@ public record InitializeCluster(
         addressPools = List.copyOf(addressPools);
     }
 
-    /** Uses the default data path settings, including Docker's port for overlay network traffic. */
-    public InitializeCluster(
-            RequestId id,
-            ClusterId cluster,
-            NodeId node,
-            int incarnation,
-            String hostname,
-            String address,
-            Node.Availability availability,
-            List<Subnet> addressPools,
-            int poolPrefix,
-            int taskHistory,
-            Duration nodeDownAfter,
-            Trust trust,
-            Optional<UnlockKey> unlockKey) {
-        this(
-                id,
-                cluster,
-                node,
-                incarnation,
-                hostname,
-                address,
-                availability,
-                addressPools,
-                poolPrefix,
-                taskHistory,
-                nodeDownAfter,
-                trust,
-                unlockKey,
-                ClusterSettings.DATA_PATH_PORT,
-                ClusterSettings.DATA_PATH_RANGE,
-                0);
-    }
-
     @Override
     public String reason() {
         return "initialize cluster " + cluster;

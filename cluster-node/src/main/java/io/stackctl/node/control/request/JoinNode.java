@@ -4,6 +4,7 @@ import io.stackctl.cluster.Answered;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.DataPath;
+import io.stackctl.cluster.HostNetworks;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.RequestId;
@@ -57,7 +58,20 @@ public record JoinNode(
                             + " nodes: remove unused nodes with \"stackctl node rm\", or join another cluster"));
         }
         var description = new Node.Description(
-                hostname, new Platform("", ""), 0, 0, Immutable.emptyMap(), 1, Optional.empty(), heapBytes);
+                hostname,
+                new Platform("", ""),
+                0,
+                0,
+                Immutable.emptyMap(),
+                1,
+                Optional.empty(),
+                heapBytes,
+                Optional.empty(),
+                false,
+                HostNetworks.NONE,
+                List.of(),
+                "",
+                "");
         var tooSmall = role == Node.Role.MANAGER
                 ? ContentBudget.heapTooSmallReason(state, description)
                 : Optional.<String>empty();

@@ -23,10 +23,6 @@ public final class NetworkRequests {
 
     /** Creates a network. Returns its ID, or empty for a retry of a completed request. */
     public record Create(RequestId id, NetworkSpec spec, Consent consent) implements Request<Optional<String>> {
-        /** A request that accepts only the hazards in the network's label. */
-        public Create(RequestId id, NetworkSpec spec) {
-            this(id, spec, Consent.NONE);
-        }
 
         @Override
         public String reason() {
@@ -70,10 +66,6 @@ public final class NetworkRequests {
     /** Removes networks. Each failed removal gets its own error. */
     public record Remove(RequestId id, List<String> namesOrIds, boolean stepwise)
             implements Request<List<ContentRequests.Removal>> {
-        /** A removal that is not a step of {@code docker stack rm}. */
-        public Remove(RequestId id, List<String> namesOrIds) {
-            this(id, namesOrIds, false);
-        }
 
         @Override
         public String reason() {

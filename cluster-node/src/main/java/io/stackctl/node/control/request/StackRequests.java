@@ -217,9 +217,6 @@ public final class StackRequests {
      * request.
      */
     public record Remove(RequestId id, List<String> names, boolean dryRun) implements Request<Removed> {
-        public Remove(RequestId id, List<String> names) {
-            this(id, names, false);
-        }
 
         @Override
         public String reason() {

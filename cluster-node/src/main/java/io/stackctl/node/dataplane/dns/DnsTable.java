@@ -120,11 +120,6 @@ public record DnsTable(Map<InetAddress, Client> clients, Map<String, Zone> zones
             hosts.values().forEach(Zone::requireHostName);
         }
 
-        /** Creates a zone for a network that only one stack uses. */
-        public Zone(Map<String, List<InetAddress>> names, Map<InetAddress, String> hosts) {
-            this(names, Map.of(), hosts);
-        }
-
         /**
          * Looks up a name for a task of the stack. On a network that is not shared, all names count as the stack's own.
          */

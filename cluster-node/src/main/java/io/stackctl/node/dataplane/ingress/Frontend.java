@@ -27,11 +27,6 @@ public record Frontend(
         localBackends = List.copyOf(localBackends);
     }
 
-    /** Creates a frontend for a node that receives no forwarded connections. */
-    public Frontend(PublishedPort port, String service, List<Backend> backends) {
-        this(port, service, backends, List.of(), Optional.empty(), false);
-    }
-
     /**
      * Returns the stack name, which is the key for the port's share of the connection limits. It is taken from the
      * service's name, {@code STACK_SERVICE}, because nodes know only that name.

@@ -25,20 +25,4 @@ public record BridgeRules(
         boolean internal,
         Optional<Subnet> standaloneRange,
         Table<Ipv4Address, List<Ipv4Address>> services,
-        Table<Ipv4Address, StartingTasks<Ipv4Address>> startingTasks) {
-    /** Creates rules without starting tasks. */
-    public BridgeRules(
-            String name,
-            Ipv4Address gateway,
-            boolean internal,
-            Optional<Subnet> standaloneRange,
-            Table<Ipv4Address, List<Ipv4Address>> services) {
-        this(name, gateway, internal, standaloneRange, services, Table.empty());
-    }
-
-    /** Creates rules for a network that is not attachable. */
-    public BridgeRules(
-            String name, Ipv4Address gateway, boolean internal, Table<Ipv4Address, List<Ipv4Address>> services) {
-        this(name, gateway, internal, Optional.empty(), services);
-    }
-}
+        Table<Ipv4Address, StartingTasks<Ipv4Address>> startingTasks) {}

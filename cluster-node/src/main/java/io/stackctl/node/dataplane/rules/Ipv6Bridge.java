@@ -23,11 +23,6 @@ public record Ipv6Bridge(
         boolean internal,
         SortedMap<Ipv6Address, List<Ipv6Address>> services,
         Table<Ipv6Address, StartingTasks<Ipv6Address>> startingTasks) {
-    /** Creates a bridge without starting tasks. */
-    public Ipv6Bridge(
-            String name, Ipv6Subnet subnet, boolean internal, SortedMap<Ipv6Address, List<Ipv6Address>> services) {
-        this(name, subnet, internal, services, Table.empty());
-    }
 
     public Ipv6Bridge {
         services = Immutable.sorted((Map<Ipv6Address, List<Ipv6Address>>) services);

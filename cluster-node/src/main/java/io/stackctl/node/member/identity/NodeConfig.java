@@ -30,22 +30,6 @@ public record NodeConfig(
         Optional<DockerApiAddress> dockerApi,
         boolean safeMode) {
 
-    /** Creates a configuration without safe mode. */
-    public NodeConfig(
-            Path dataDirectory,
-            Path runDirectory,
-            Path socket,
-            String engine,
-            Optional<Path> credentials,
-            Optional<MetricsAddress> metrics,
-            Optional<DockerApiAddress> dockerApi) {
-        this(dataDirectory, runDirectory, socket, engine, credentials, metrics, dockerApi, false);
-    }
-    /** Creates a configuration with only the local sockets. */
-    public NodeConfig(Path dataDirectory, Path runDirectory, Path socket, String engine, Optional<Path> credentials) {
-        this(dataDirectory, runDirectory, socket, engine, credentials, Optional.empty(), Optional.empty());
-    }
-
     /** Outside the run directory, which tasks can mount. */
     public Path leaseGuardDirectory() {
         return Path.of(runDirectory.toAbsolutePath().normalize() + "-private", "leases");

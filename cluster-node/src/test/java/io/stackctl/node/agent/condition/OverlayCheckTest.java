@@ -3,9 +3,11 @@ package io.stackctl.node.agent.condition;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import io.stackctl.cluster.ClusterSettings;
 import io.stackctl.cluster.NodeCondition;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.view.Transit;
+import io.stackctl.view.TransitNodes;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +29,8 @@ class OverlayCheckTest {
     private boolean daemonsListen = true;
 
     private final OverlayCheck check = new OverlayCheck(
-            () -> Optional.of(new Transit(new Ipv4Address(OWN), 4789, nodes, 16, down)),
+            () -> Optional.of(new Transit(
+                    new Ipv4Address(OWN), 4789, 16, new TransitNodes(nodes, down), ClusterSettings.WIREGUARD_PORT)),
             (_, other) -> probed.add(other.bits()) && reachable.contains(other.bits()),
             _ -> daemonsListen,
             other -> Optional.ofNullable(encrypted.get(other.bits())));

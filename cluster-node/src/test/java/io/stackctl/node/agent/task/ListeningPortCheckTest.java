@@ -40,8 +40,15 @@ class ListeningPortCheckTest {
     private static final Optional<OpenPorts> WEB = Optional.of(new OpenPorts(Set.of(80), Set.of()));
 
     /** A runtime with its own kernel. */
-    private static final NodeAccess SANDBOX =
-            new NodeAccess(List.of(), List.of(), 0, NodeAccess.Namespaces.OWN, Optional.empty(), Optional.of("runsc"));
+    private static final NodeAccess SANDBOX = new NodeAccess(
+            List.of(),
+            List.of(),
+            0,
+            NodeAccess.Namespaces.OWN,
+            Optional.empty(),
+            Optional.of("runsc"),
+            List.of(),
+            Optional.empty());
 
     @TempDir
     Path directory;
@@ -199,7 +206,7 @@ class ListeningPortCheckTest {
         bench.follow(nodeState(1).network("back", "10.0.0.0/24").with(task("t1").on("back", "10.0.0.2")));
         bench.await("t1", Phase.RUNNING);
         bench.openPorts = Optional.of(new OpenPorts(Set.of(80, 40_000), Set.of()));
-        awaitPorts(new ListeningPorts(List.of(80), List.of(), List.of(), List.of(40_000)));
+        awaitPorts(new ListeningPorts(List.of(80), List.of(), List.of(), List.of(40_000), List.of(), List.of(), false));
     }
 
     @Test
@@ -211,7 +218,7 @@ class ListeningPortCheckTest {
 
         var check = new ListeningPortCheck();
         var task = task("t2").on("back", "10.0.0.3").build();
-        var tunnel = Optional.of(new OpenPorts(Set.of(), Set.of(), Set.of(51_820)));
+        var tunnel = Optional.of(new OpenPorts(Set.of(), Set.of(), Set.of(51_820), List.of(), false, Optional.empty()));
         Duration late = Duration.ofHours(1);
         assertThat(check.check(task, Set.of(), Optional::empty, Duration.ZERO)
                         .ports()
@@ -232,8 +239,9 @@ class ListeningPortCheckTest {
     void aUdpPortIsReportedUnlessItIsEphemeralLikeThatOfAResolver() {
         bench.follow(nodeState(1).network("back", "10.0.0.0/24").with(task("t1").on("back", "10.0.0.2")));
         bench.await("t1", Phase.RUNNING);
-        bench.openPorts = Optional.of(new OpenPorts(Set.of(), Set.of(), Set.of(8125, 40_000)));
-        awaitPorts(new ListeningPorts(List.of(), List.of(), List.of(), List.of(), List.of(8125), List.of()));
+        bench.openPorts = Optional.of(
+                new OpenPorts(Set.of(), Set.of(), Set.of(8125, 40_000), List.of(), false, Optional.empty()));
+        awaitPorts(new ListeningPorts(List.of(), List.of(), List.of(), List.of(), List.of(8125), List.of(), false));
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import io.stackctl.cluster.ClientId;
 import io.stackctl.cluster.ClusterId;
+import io.stackctl.cluster.ClusterSettings;
 import io.stackctl.cluster.Grant;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
@@ -79,7 +80,10 @@ final class TwoStacks implements AutoCloseable {
                         5,
                         Duration.ofMinutes(5),
                         Authority.create(Instant.now()).trust(Trust.CERTIFICATE_LIFE),
-                        Optional.empty()),
+                        Optional.empty(),
+                        ClusterSettings.DATA_PATH_PORT,
+                        ClusterSettings.DATA_PATH_RANGE,
+                        0),
                 LIMIT);
         try (var server = new ClientServer(manager.services(), new Caller.Local())) {
             var control = ControlGrpc.newBlockingStub(server.channel());

@@ -58,7 +58,8 @@ class EventLogTest {
                 at,
                 "test",
                 List.of(),
-                List.of(new Change.PutNode(NodeBuilder.node(node, 1 << 30, at))));
+                List.of(new Change.PutNode(NodeBuilder.node(node, 1 << 30, at))),
+                List.of());
         var after = ((Applied.Ok) state.apply(transaction)).state();
         log.applied(state, after, transaction);
         state = after;

@@ -6,6 +6,7 @@ import io.stackctl.cluster.Bytes;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.ConfigId;
+import io.stackctl.cluster.HostNetworks;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.RequestId;
@@ -50,7 +51,20 @@ class ContentBudgetTest {
 
     private static Node node(String hostname, Node.Role role, long heapBytes) {
         var description = new Node.Description(
-                hostname, new Platform("", ""), 0, 0, Immutable.emptyMap(), 1, Optional.empty(), heapBytes);
+                hostname,
+                new Platform("", ""),
+                0,
+                0,
+                Immutable.emptyMap(),
+                1,
+                Optional.empty(),
+                heapBytes,
+                Optional.empty(),
+                false,
+                HostNetworks.NONE,
+                List.of(),
+                "",
+                "");
         return new Node(
                 new NodeId(hostname),
                 1,

@@ -299,7 +299,7 @@ final class ControlLoopTest {
 
     private static Message joined(String node, String hostname) {
         var description = NodeBuilder.node(hostname, 1 << 30, Instant.EPOCH).description();
-        return new Message.SessionStarted(new NodeId(node), 1, description, "192.0.2.1:2377");
+        return new Message.SessionStarted(new NodeId(node), 1, description, "192.0.2.1:2377", false);
     }
 
     private static Status running() {

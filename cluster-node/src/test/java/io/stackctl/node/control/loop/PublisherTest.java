@@ -42,7 +42,9 @@ class PublisherTest {
         var before = state;
         state = before.with(change).restoredAs(before.revision().next(), Instant.EPOCH);
         publisher.applied(
-                before, state, new Transaction(before.revision(), Instant.EPOCH, "test", List.of(), List.of(change)));
+                before,
+                state,
+                new Transaction(before.revision(), Instant.EPOCH, "test", List.of(), List.of(change), List.of()));
     }
 
     @Test

@@ -137,8 +137,8 @@ class TaskReasonFormatsTest {
     private Task storedIn(int format) throws DecodeException {
         Change put =
                 new Change.PutTask(report(assigned, UNHEALTHY).orElseThrow().withWaitReason(STORAGE));
-        var transaction =
-                new Transaction(ClusterState.EMPTY.revision(), Instant.EPOCH, "test", List.of(), List.of(put));
+        var transaction = new Transaction(
+                ClusterState.EMPTY.revision(), Instant.EPOCH, "test", List.of(), List.of(put), List.of());
         var decoded = TransactionCodec.fromMessage(TransactionCodec.toMessage(transaction, format));
         return ((Change.PutTask) decoded.changes().getFirst()).task();
     }

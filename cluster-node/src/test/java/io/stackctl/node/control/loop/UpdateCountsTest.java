@@ -205,7 +205,7 @@ final class UpdateCountsTest {
 
     private void commit(List<Change> changes) {
         var before = publisher.state();
-        var transaction = new Transaction(before.revision(), now, "test", List.of(), changes);
+        var transaction = new Transaction(before.revision(), now, "test", List.of(), changes, List.of());
         publisher.applied(before, ((Applied.Ok) before.apply(transaction)).state(), transaction);
     }
 }

@@ -124,7 +124,9 @@ final class UpdateRoundsTest {
         var before = publisher.state();
         var after = before.restoredAs(before.revision().next(), Instant.EPOCH);
         publisher.applied(
-                before, after, new Transaction(before.revision(), Instant.EPOCH, "test", List.of(), List.of()));
+                before,
+                after,
+                new Transaction(before.revision(), Instant.EPOCH, "test", List.of(), List.of(), List.of()));
         return after.revision();
     }
 

@@ -129,7 +129,13 @@ class WriteCostTest {
         for (int number = 0; number < WRITES; number++) {
             var name = prefix + number;
             var _ = Replies.await(loop.submit(new ContentRequests.Create(
-                    new RequestId(name), ObjectKind.CONFIG, name, Immutable.emptyMap(), CONTENT, Optional.empty())));
+                    new RequestId(name),
+                    ObjectKind.CONFIG,
+                    name,
+                    Immutable.emptyMap(),
+                    CONTENT,
+                    Optional.empty(),
+                    Optional.empty())));
         }
         loop.flush(LIMIT);
     }

@@ -118,7 +118,7 @@ class NotifierTest {
     }
 
     private void nodeReturns() throws InterruptedException {
-        loop.post(new Message.SessionStarted(new NodeId("n1"), 1, NODE.description(), "192.0.2.1"));
+        loop.post(new Message.SessionStarted(new NodeId("n1"), 1, NODE.description(), "192.0.2.1", false));
     }
 
     /** The new leader knows only the replicated state. */

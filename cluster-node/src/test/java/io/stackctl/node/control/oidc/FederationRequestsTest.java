@@ -30,7 +30,9 @@ class FederationRequestsTest {
             Optional.empty(),
             Optional.empty(),
             new Grant(Grant.Role.DEPLOY, List.of("shop"), List.of()),
-            TrustRule.LIFE);
+            TrustRule.LIFE,
+            List.of(),
+            Optional.empty());
     private static final RequestId ID = new RequestId("request");
 
     private Instant now = Instant.EPOCH;

@@ -29,7 +29,9 @@ class JobTokenTest {
                 Optional.of(ref).filter(text -> !text.isEmpty()),
                 Optional.of(environment).filter(text -> !text.isEmpty()),
                 new Grant(role, List.of("shop"), List.of()),
-                TrustRule.LIFE);
+                TrustRule.LIFE,
+                List.of(),
+                Optional.empty());
     }
 
     private static JobToken token(TrustRule.Provider provider, String claims) {

@@ -3,6 +3,7 @@ package io.stackctl.node.control.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.ClusterId;
+import io.stackctl.cluster.ClusterSettings;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
@@ -35,7 +36,10 @@ class InitializeClusterTest {
                 5,
                 Duration.ofSeconds(5),
                 Authority.create(NOW).trust(Trust.CERTIFICATE_LIFE),
-                Optional.empty());
+                Optional.empty(),
+                ClusterSettings.DATA_PATH_PORT,
+                ClusterSettings.DATA_PATH_RANGE,
+                0);
         return request.plan(state, new Request.Context(NOW, () -> "id"));
     }
 

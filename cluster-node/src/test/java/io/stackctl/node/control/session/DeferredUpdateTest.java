@@ -90,7 +90,7 @@ final class DeferredUpdateTest {
         store.start(new Publisher(loop));
         loop.awaitLeading(LIMIT);
         var description = store.state().nodes().get(NODE).orElseThrow().description();
-        loop.post(new Message.SessionStarted(NODE, 1, description, "192.0.2.1"));
+        loop.post(new Message.SessionStarted(NODE, 1, description, "192.0.2.1", false));
         var node = new AgentSession.ConnectedNode(NODE, false, "192.0.2.1", true, true, true, LogFormat.HIGHEST);
         var session = new AgentSession(
                 node, 1, publisher, loop, new UpdatePermits(1), new Outbox<>(peer), _ -> Optional.empty());
@@ -113,7 +113,7 @@ final class DeferredUpdateTest {
 
     private Revision commit(List<Change> changes) {
         var before = publisher.state();
-        var transaction = new Transaction(before.revision(), Instant.EPOCH, "test", List.of(), changes);
+        var transaction = new Transaction(before.revision(), Instant.EPOCH, "test", List.of(), changes, List.of());
         publisher.applied(before, ((Applied.Ok) before.apply(transaction)).state(), transaction);
         return publisher.state().revision();
     }

@@ -116,11 +116,12 @@ final class DnsServerTest {
                                     addresses(1, 200),
                                     "db",
                                     addresses(200, 200)),
+                            Map.of(),
                             Map.of(InetAddress.ofLiteral("10.1.0.1"), "shop_web.1.k3x")),
                     "shared",
-                    new Zone(Map.of("db", addresses(90, 90), "idle", addresses(91, 91)), Map.of()),
+                    new Zone(Map.of("db", addresses(90, 90), "idle", addresses(91, 91)), Map.of(), Map.of()),
                     "blog",
-                    new Zone(Map.of("web", addresses(77, 77)), Map.of())));
+                    new Zone(Map.of("web", addresses(77, 77)), Map.of(), Map.of())));
 
     private static List<InetAddress> addresses(int from, int to) {
         return IntStream.rangeClosed(from, to)
@@ -174,7 +175,7 @@ final class DnsServerTest {
                     .isEqualTo(Response.none(0));
             server.use(new DnsTable(
                     Map.of(SHOP_CLIENT, Client.onNetworks(List.of("shop"))),
-                    Map.of("shop", new Zone(Map.of("idle", List.of()), Map.of()))));
+                    Map.of("shop", new Zone(Map.of("idle", List.of()), Map.of(), Map.of()))));
             assertThat(from(SHOP_CLIENT).query("idle.", DnsRecordType.A).withoutSize())
                     .isEqualTo(Response.none(0));
             assertThat(upstream.requested()).isEmpty();

@@ -53,7 +53,7 @@ class FullServiceNamesTest {
         var second = Map.of("blog_web", SERVICE, "tasks.blog_web", SERVICE, "db", SERVICE);
         var table = new DnsTable(
                 Map.of(CLIENT, client),
-                Map.of("first", new Zone(first, Map.of()), "second", new Zone(second, Map.of())));
+                Map.of("first", new Zone(first, Map.of(), Map.of()), "second", new Zone(second, Map.of(), Map.of())));
         return new NameResolver(new WithServices(table))
                 .find(CLIENT, new Question(name, DnsRecordType.A.intValue(), Query.CLASS_IN, 0));
     }

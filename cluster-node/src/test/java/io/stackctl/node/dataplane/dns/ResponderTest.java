@@ -31,7 +31,7 @@ class ResponderTest {
             var addresses = List.of(InetAddress.ofLiteral("10.1.0.1"));
             responder.use(new NameResolver(new DnsTable(
                     Map.of(CLIENT, Client.onNetworks(List.of("shop"))),
-                    Map.of("shop", new Zone(Map.of("web", addresses), Map.of())))));
+                    Map.of("shop", new Zone(Map.of("web", addresses), Map.of(), Map.of())))));
             responder.handleUdp(CLIENT, query, loops.group().next(), responses::add);
             assertThat(responses).hasSize(1);
         }

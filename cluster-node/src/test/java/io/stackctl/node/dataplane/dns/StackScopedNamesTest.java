@@ -38,7 +38,7 @@ class StackScopedNamesTest {
                                     "mail", Map.of("db", List.of(address(2)), "idle", List.of(address(3)))),
                             Map.of()),
                     "own",
-                    new Zone(Map.of("db", List.of(address(9))), Map.of()))));
+                    new Zone(Map.of("db", List.of(address(9))), Map.of(), Map.of()))));
 
     @Test
     void aTaskMeansTheServiceOfItsOwnStack() {

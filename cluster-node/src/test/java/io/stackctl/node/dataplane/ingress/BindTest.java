@@ -50,7 +50,10 @@ final class BindTest {
         return new Frontend(
                 port,
                 service,
-                List.of(services).stream().map(TestService::backend).toList());
+                List.of(services).stream().map(TestService::backend).toList(),
+                List.of(),
+                Optional.empty(),
+                false);
     }
 
     private static String byUs() {

@@ -60,7 +60,8 @@ final class RelayTest {
 
     private void serve(TestService service) {
         var published = new PublishedPort(Optional.empty(), port, Protocol.TCP);
-        assertThat(proxy.use(List.of(new Frontend(published, "shop_web", List.of(service.backend())))))
+        assertThat(proxy.use(List.of(new Frontend(
+                        published, "shop_web", List.of(service.backend()), List.of(), Optional.empty(), false))))
                 .isEmpty();
     }
 

@@ -53,7 +53,10 @@ final class TcpIngressTest {
         return new Frontend(
                 new PublishedPort(address.map(InetAddress::ofLiteral), port, Protocol.TCP),
                 "shop_web",
-                List.of(backends));
+                List.of(backends),
+                List.of(),
+                Optional.empty(),
+                false);
     }
 
     private void serve(Backend... backends) {
@@ -232,7 +235,12 @@ final class TcpIngressTest {
         int blogPort = FreePorts.next();
         try (var a = TestService.echo("a")) {
             var blog = new Frontend(
-                    new PublishedPort(Optional.empty(), blogPort, Protocol.TCP), "blog_web", List.of(a.backend()));
+                    new PublishedPort(Optional.empty(), blogPort, Protocol.TCP),
+                    "blog_web",
+                    List.of(a.backend()),
+                    List.of(),
+                    Optional.empty(),
+                    false);
             assertThat(proxy.use(List.of(frontend(a.backend()), blog))).isEmpty();
             try (var greedy = new TestClient(port)) {
                 assertThat(greedy.query("1")).isEqualTo("a");

@@ -51,7 +51,8 @@ final class UdpIngressTest {
 
     private void serve(Optional<String> address, Backend... backends) {
         var published = new PublishedPort(address.map(InetAddress::ofLiteral), port, Protocol.UDP);
-        assertThat(proxy.use(List.of(new Frontend(published, "dns", List.of(backends)))))
+        assertThat(proxy.use(
+                        List.of(new Frontend(published, "dns", List.of(backends), List.of(), Optional.empty(), false))))
                 .isEmpty();
     }
 

@@ -25,7 +25,8 @@ class DrainingTasksTest {
         return new NodeRules(
                 Optional.empty(),
                 Immutable.sorted(List.<EngineSubnet>of()),
-                List.of(new BridgeRules("br-shop", address("10.0.0.1"), false, services)),
+                List.of(new BridgeRules(
+                        "br-shop", address("10.0.0.1"), false, Optional.empty(), services, Table.empty())),
                 0,
                 List.of(new PortRules("tcp", Optional.empty(), 8080, true, List.of(), 1040, targets)),
                 Immutable.sorted(List.of(HERE)));

@@ -76,7 +76,7 @@ class StaleConnectionsTest {
         var rules = new NodeRules(
                 Optional.empty(),
                 Immutable.sorted(List.<EngineSubnet>of()),
-                List.of(new BridgeRules("br-shop", gateway, false, Optional.empty(), Table.empty())),
+                List.of(new BridgeRules("br-shop", gateway, false, Optional.empty(), Table.empty(), Table.empty())),
                 26_353,
                 List.of(),
                 Immutable.sorted(List.<Ipv4Address>of()));
@@ -99,7 +99,8 @@ class StaleConnectionsTest {
                 .map(task -> new Ipv6Port.Target(task, targetPort))
                 .toList();
         return new Ipv6Rules(
-                List.of(new Ipv6Bridge("br-shop", Ipv6Subnet.parse("fd00::/64").orElseThrow(), false, services)),
+                List.of(new Ipv6Bridge(
+                        "br-shop", Ipv6Subnet.parse("fd00::/64").orElseThrow(), false, services, Table.empty())),
                 Ipv6Rules.NONE.engineBridges(),
                 List.of(new Ipv6Port("udp", 8053, targets, false), new Ipv6Port("tcp", 8054, targets, false)),
                 Ipv6Rules.NONE.tasks(),

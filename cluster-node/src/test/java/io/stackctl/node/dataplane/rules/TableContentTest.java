@@ -32,7 +32,7 @@ class TableContentTest {
         return new NodeRules(
                 Optional.empty(),
                 Immutable.sorted(List.<EngineSubnet>of()),
-                List.of(new BridgeRules(BRIDGE, GATEWAY, false, services)),
+                List.of(new BridgeRules(BRIDGE, GATEWAY, false, Optional.empty(), services, Table.empty())),
                 0,
                 List.of(ports),
                 Immutable.sorted(List.of(GATEWAY)));

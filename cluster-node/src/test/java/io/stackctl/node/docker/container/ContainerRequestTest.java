@@ -90,7 +90,9 @@ class ContainerRequestTest {
                                         Optional.of("private"),
                                         Optional.of("host")),
                                 Optional.of("/batch"),
-                                Optional.of("runsc"))
+                                Optional.of("runsc"),
+                                List.of(),
+                                Optional.empty())
                         .withSwappiness(0))
                 .resources(new Resources(
                         new Resources.Limit(500_000_000, 64 << 20, 100),

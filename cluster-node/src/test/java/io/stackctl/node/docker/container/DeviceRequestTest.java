@@ -25,7 +25,8 @@ class DeviceRequestTest {
                 NodeAccess.Namespaces.OWN,
                 Optional.empty(),
                 Optional.empty(),
-                List.of(request));
+                List.of(request),
+                Optional.empty());
         var spec = AssignmentBuilder.task("t").access(access).build().spec();
         var definition = new ContainerDefinition(
                 "web",

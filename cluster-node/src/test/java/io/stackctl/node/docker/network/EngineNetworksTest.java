@@ -73,7 +73,8 @@ class EngineNetworksTest {
                 Subnet.parse("10.9.0.0/24").orElseThrow(),
                 Ipv4Address.parse("10.9.0.1").orElseThrow(),
                 Optional.empty(),
-                range);
+                range,
+                Optional.empty());
     }
 
     private String asNamedForATask() {
@@ -104,7 +105,13 @@ class EngineNetworksTest {
     void oneThatTheEngineKeepsWithoutAContainerHoldsItsSubnetUntilTheEngineIsRestarted() throws RuntimeFailure {
         var first = network(Optional.empty());
         var next = new NetworkAssignment(
-                new NetworkId("n2"), first.spec(), first.subnet(), first.gateway(), Optional.empty());
+                new NetworkId("n2"),
+                first.spec(),
+                first.subnet(),
+                first.gateway(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
         networks.ensure(first);
         engine.miscount(true);
 
@@ -192,15 +199,15 @@ class EngineNetworksTest {
                 ipv4.spec(),
                 ipv4.subnet(),
                 ipv4.gateway(),
-                Optional.of(new Tunnel(new Vxlan(Vxlan.FIRST, 1450), 4789)),
+                Optional.of(new Tunnel(new Vxlan(Vxlan.FIRST, 1450, false), 4789)),
                 range,
                 Ipv6Subnet.parse("fd00:7::/64"));
     }
 
     private Optional<Ipv6Address> ipv6OfATask() {
         var address = Ipv6Address.parse("fd00:7::a09:2");
-        var named = networks.withEngineNames(
-                new Networking.ClusterNetworks(List.of(new Endpoint("n1", TASK, Immutable.emptyMap(), address))));
+        var named = networks.withEngineNames(new Networking.ClusterNetworks(
+                List.of(new Endpoint("n1", TASK, Immutable.emptyMap(), address, Optional.empty()))));
         return ((Networking.ClusterNetworks) named).endpoints().getFirst().ipv6();
     }
 

@@ -17,11 +17,7 @@ public record BackupOverview(
         List<BackupStatus> statuses,
         List<Restore> restores,
         Optional<Coverage> coverage) {
-    public static final BackupOverview NONE = new BackupOverview(List.of(), List.of(), List.of());
-
-    public BackupOverview(List<BackupRepository> repositories, List<BackupStatus> statuses, List<Restore> restores) {
-        this(repositories, statuses, restores, Optional.empty());
-    }
+    public static final BackupOverview NONE = new BackupOverview(List.of(), List.of(), List.of(), Optional.empty());
 
     /** {@code hostnames}: of the nodes whose IDs name copies in the statuses. */
     public record Coverage(List<Gap> gaps, Map<String, String> hostnames) {

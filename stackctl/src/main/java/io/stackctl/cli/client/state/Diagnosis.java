@@ -27,11 +27,6 @@ public record Diagnosis(
         boolean safeMode,
         List<ForbiddenSetting> violations) {
 
-    /** Creates the diagnosis of a manager that is not in safe mode. */
-    public Diagnosis(String node, Instant now, long revision, List<Peer> peers, List<Clock> clocks) {
-        this(node, now, revision, peers, clocks, false, List.of());
-    }
-
     public Diagnosis {
         peers = List.copyOf(peers);
         clocks = List.copyOf(clocks);

@@ -43,9 +43,6 @@ public record VolumeState(
             boolean responded,
             Optional<Details> details,
             boolean redundant) {
-        public Copy(String nodeId, String hostname, String status, boolean responded, Optional<Details> details) {
-            this(nodeId, hostname, status, responded, details, false);
-        }
 
         public boolean isCurrent() {
             return status.equals("current") || status.equals("moving");

@@ -5,6 +5,7 @@ import io.stackctl.cli.client.ListedProblems;
 import io.stackctl.cli.client.Responses;
 import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.client.state.BackupOverview;
+import io.stackctl.cluster.Grant;
 import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.Stack;
 import io.stackctl.problem.Problem;
@@ -15,6 +16,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
@@ -34,7 +36,7 @@ final class ClusterWatch implements AutoCloseable {
     private final Condition changed = lock.newCondition();
     private final ProblemStartTimes problemStartTimes = new ProblemStartTimes();
     private int subscribers;
-    private volatile Responses.Tasks tasks = new Responses.Tasks(List.of(), Map.of(), List.of(), List.of());
+    private volatile Responses.Tasks tasks = new Responses.Tasks(List.of(), Map.of(), List.of(), List.of(), Set.of());
     private List<Stack> stacks = List.of();
     private BackupOverview backups = BackupOverview.NONE;
     private Snapshot latest = Snapshot.NONE;
@@ -163,7 +165,8 @@ final class ClusterWatch implements AutoCloseable {
     }
 
     private String snapshot() throws ClusterException, InterruptedException {
-        var members = queryOrFallback(client::nodes, new Responses.Nodes(List.of(), "", "", List.of(), List.of()));
+        var members = queryOrFallback(
+                client::nodes, new Responses.Nodes(List.of(), "", "", List.of(), List.of(), Grant.ADMIN));
         List<Problem> problems = queryOrFallback(client.webhooks()::problems, Optional.<List<Problem>>empty())
                 .orElseGet(() -> ListedProblems.of(stacks, tasks, backups, clock.instant()));
         return ClusterSnapshot.json(tasks, stacks, members, backups, problems, problemStartTimes, clock.instant());

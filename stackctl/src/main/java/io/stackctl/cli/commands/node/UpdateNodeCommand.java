@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -113,7 +114,7 @@ public final class UpdateNodeCommand implements Callable<Integer> {
                 ? NodeNames.find(client.nodes(), node).only()
                 : Optional.empty();
         if (found.isEmpty() || found.get().status().state() == Node.State.DOWN) {
-            return new Responses.Tasks(List.of(), Map.of(), List.of(), List.of());
+            return new Responses.Tasks(List.of(), Map.of(), List.of(), List.of(), Set.of());
         }
         return client.tasksOn(List.of(found.get().id().value()));
     }

@@ -53,7 +53,8 @@ final class VolumeCopies {
         }
         var standby = volume.standbyCopy().get();
         return onNode(
-                List.of(new VolumeState.Copy(standby.nodeId(), standby.hostname(), STANDBY, true, Optional.empty())),
+                List.of(new VolumeState.Copy(
+                        standby.nodeId(), standby.hostname(), STANDBY, true, Optional.empty(), false)),
                 node);
     }
 

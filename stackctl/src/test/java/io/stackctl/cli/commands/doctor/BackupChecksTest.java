@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,7 +50,8 @@ class BackupChecksTest {
                 List.of(status),
                 List.of(
                         new BackupOverview.Restore("a", "m1", "", false),
-                        new BackupOverview.Restore("b", "m1", "disk full", false)));
+                        new BackupOverview.Restore("b", "m1", "disk full", false)),
+                Optional.empty());
 
         assertThat(findings(backups, Instant.EPOCH))
                 .map(Finding::text)
@@ -75,7 +77,7 @@ class BackupChecksTest {
     }
 
     private static List<Finding> findings(BackupOverview backups, Instant now) {
-        var noTasks = new Responses.Tasks(List.of(), Map.of(), List.of(), List.of());
+        var noTasks = new Responses.Tasks(List.of(), Map.of(), List.of(), List.of(), Set.of());
         List<Problem> problems = ListedProblems.of(List.of(), noTasks, backups, now);
         return Stream.concat(
                         problems.stream().map(ProblemFindings::of), BackupChecks.passed(backups, problems).stream())

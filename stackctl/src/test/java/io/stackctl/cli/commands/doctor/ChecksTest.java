@@ -31,6 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -128,7 +129,7 @@ class ChecksTest {
     private static String remedy(OtherManagerMessage.Builder peer) throws DecodeException {
         var diagnosis = Diagnosis.of(
                 DiagnoseReply.newBuilder().setNodeId("m1").addOthers(peer).build());
-        var nodes = new Responses.Nodes(List.of(), "m1", "m1", List.of(), List.of());
+        var nodes = new Responses.Nodes(List.of(), "m1", "m1", List.of(), List.of(), Grant.ADMIN);
         List<Finding> findings = new ManagerChecks(nodes, diagnosis, diagnosis).run();
         return findings.stream()
                 .filter(finding -> finding.check().equals("way m1 to m2"))
@@ -151,7 +152,7 @@ class ChecksTest {
     }
 
     private static Diagnosis seen(String node, int ahead, long revision, List<Diagnosis.Peer> others) {
-        return new Diagnosis(node, NOW.plusSeconds(ahead), revision, others, List.of());
+        return new Diagnosis(node, NOW.plusSeconds(ahead), revision, others, List.of(), false, List.of());
     }
 
     private static Diagnosis.Peer to(Diagnosis reply) {
@@ -165,8 +166,9 @@ class ChecksTest {
     /** Checks the managers. The leader is m1, which was previously at revision {@code led}. */
     private static List<String> managers(Diagnosis now, long led) {
         var before = seen("m1", 0, led, List.of());
-        return problems(
-                new ManagerChecks(new Responses.Nodes(List.of(), "m1", "m1", List.of(), List.of()), before, now).run());
+        return problems(new ManagerChecks(
+                        new Responses.Nodes(List.of(), "m1", "m1", List.of(), List.of(), Grant.ADMIN), before, now)
+                .run());
     }
 
     @Test
@@ -234,7 +236,7 @@ class ChecksTest {
                         new TreeMap<>(),
                         formats,
                         engine
-                                ? Optional.of(new Node.Engine("28.0.0", "1.44", new TreeMap<>(), List.of()))
+                                ? Optional.of(new Node.Engine("28.0.0", "1.44", new TreeMap<>(), List.of(), List.of()))
                                 : Optional.empty()),
                 new Node.NodeStatus(
                         state, state == Node.State.DOWN ? "no session with its daemon" : "", name + ":2377"),
@@ -251,10 +253,10 @@ class ChecksTest {
                 .filter(node -> node.status().state() == Node.State.DOWN)
                 .map(node -> node.id().value())
                 .toList();
-        var listed = new Responses.Tasks(List.of(), Map.of(), List.of(nodes), List.of());
+        var listed = new Responses.Tasks(List.of(), Map.of(), List.of(nodes), List.of(), Set.of());
         List<Problem> problems = ListedProblems.of(List.of(), listed, BackupOverview.NONE, NOW);
-        var checks =
-                new ClusterChecks(new Responses.Nodes(List.of(nodes), "id-m1", leader, silent, List.of()), problems);
+        var checks = new ClusterChecks(
+                new Responses.Nodes(List.of(nodes), "id-m1", leader, silent, List.of(), Grant.ADMIN), problems);
         var findings = new ArrayList<>(checks.run(address -> {
             if (address.startsWith("m3")) {
                 throw new IOException("connection refused");

@@ -37,7 +37,7 @@ class LeftoverChecksTest {
     private static VolumeState volume(String name, Node node, String status, long mebibytes, String... services) {
         var details = new VolumeState.Details(
                 "local", "", "", Map.of(), Map.of(), Optional.of(mebibytes << 20), Optional.of(Instant.EPOCH));
-        var copy = new VolumeState.Copy(node.id().value(), "", status, true, Optional.of(details));
+        var copy = new VolumeState.Copy(node.id().value(), "", status, true, Optional.of(details), false);
         return new VolumeState(name, "", List.of(services), List.of(copy), Optional.empty());
     }
 }

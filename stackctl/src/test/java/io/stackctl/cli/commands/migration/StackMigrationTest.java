@@ -10,6 +10,8 @@ import io.stackctl.cli.framework.GlobalOptions;
 import io.stackctl.cli.framework.Terminal;
 import io.stackctl.cli.wait.WaitOptions;
 import io.stackctl.cluster.StackRevision;
+import io.stackctl.cluster.reason.LegacyText;
+import io.stackctl.spec.Immutable;
 import io.stackctl.view.StackPhase;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -41,7 +43,12 @@ class StackMigrationTest {
                     List.of(),
                     List.of(),
                     StackRevision.Result.ROLLING,
-                    Optional.empty()));
+                    Optional.empty(),
+                    Optional.empty(),
+                    "",
+                    Optional.empty(),
+                    LegacyText.revisionOrigin(1, message, false),
+                    Immutable.emptyMap()));
             cluster.states.add(Samples.status(100, StackPhase.SETTLED));
             var out = new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8);
             var context = new CommandContext(

@@ -13,6 +13,7 @@ import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Revision;
 import io.stackctl.report.ServiceState;
+import io.stackctl.spec.Immutable;
 import io.stackctl.spec.project.ProjectLifecycle;
 import java.util.List;
 import java.util.Optional;
@@ -53,7 +54,11 @@ class RunningTaskTest {
                 stack.service(),
                 ProjectLifecycle.withLifecycleLabel(stack.spec(), false),
                 stack.tasks(),
-                stack.stackName());
+                stack.stackName(),
+                Optional.empty(),
+                Immutable.emptyMap(),
+                Optional.empty(),
+                List.of());
         assertThat(RunningTask.find(List.of(project), "demo_web").id().value()).isEqualTo("new");
         assertThat(RunningTask.find(List.of(stack), "demo_web").id().value()).isEqualTo("old");
     }

@@ -13,6 +13,7 @@ import io.stackctl.cli.Samples;
 import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Progress;
+import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.report.ServiceState;
 import io.stackctl.view.StackPhase;
 import io.stackctl.wire.proto.DeployReply;
@@ -134,7 +135,8 @@ class DeployCommandTest {
                 StackPhase.ROLLED_BACK,
                 service("web")
                         .progress(new Progress.RolledBack(
-                                "update rolled back due to failure or early termination of task web-2-100",
+                                new RolloutCause.TaskFailed(
+                                        RolloutCause.TaskFailed.Action.ROLL_BACK_UPDATE, "web-2-100"),
                                 Samples.START))
                         .build()));
         var run = deploy();
@@ -157,7 +159,10 @@ class DeployCommandTest {
                 StackPhase.PAUSED,
                 service("web")
                         .progress(new Progress.Paused(
-                                Progress.Direction.FORWARD, "update paused due to failure", Samples.START))
+                                Progress.Direction.FORWARD,
+                                new RolloutCause.Unrecognized("update paused due to failure", false),
+                                Samples.START,
+                                false))
                         .build()));
         var run = deploy();
         assertThat(run.err())

@@ -66,7 +66,12 @@ class AttachedContainerRulesTest {
                         Optional.empty(),
                         Immutable.sorted(List.<EngineSubnet>of()),
                         List.of(new BridgeRules(
-                                BRIDGE, address("10.5.0.242"), false, Subnet.parse("10.5.0.240/28"), Table.empty())),
+                                BRIDGE,
+                                address("10.5.0.242"),
+                                false,
+                                Subnet.parse("10.5.0.240/28"),
+                                Table.empty(),
+                                Table.empty())),
                         RESOLVER,
                         List.of(),
                         Immutable.sorted(List.<Ipv4Address>of())));

@@ -34,7 +34,10 @@ class HostSettingsTest {
                 ID,
                 spec,
                 Subnet.parse("10.7.0.0/24").orElseThrow(),
-                Ipv4Address.parse("10.7.0.241").orElseThrow()));
+                Ipv4Address.parse("10.7.0.241").orElseThrow(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty()));
     }
 
     @Test

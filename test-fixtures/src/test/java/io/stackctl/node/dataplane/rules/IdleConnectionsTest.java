@@ -214,7 +214,10 @@ class IdleConnectionsTest {
         return new NodeRules(
                 Optional.of(new OverlayPaths(4789, transit(host), nodes)),
                 Immutable.sorted(here ? List.of(guest) : List.<EngineSubnet>of()),
-                here ? List.of(new BridgeRules(BRIDGE, address("10.5.0.241"), false, services)) : List.of(),
+                here
+                        ? List.of(new BridgeRules(
+                                BRIDGE, address("10.5.0.241"), false, Optional.empty(), services, Table.empty()))
+                        : List.of(),
                 0,
                 List.of(new PortRules(
                         "tcp",

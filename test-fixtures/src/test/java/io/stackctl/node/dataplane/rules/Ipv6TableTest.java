@@ -3,6 +3,7 @@ package io.stackctl.node.dataplane.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.stackctl.cluster.Table;
 import io.stackctl.fixtures.Await;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Ipv6Address;
@@ -91,9 +92,13 @@ class Ipv6TableTest {
         return new Ipv6Rules(
                 List.of(
                         new Ipv6Bridge(
-                                SHOP, subnet("fd00:5::/64"), false, Immutable.sorted(Map.of(address(SERVICE), behind))),
-                        new Ipv6Bridge(BACK, subnet("fd00:6::/64"), false, Immutable.emptyMap()),
-                        new Ipv6Bridge(INNER, subnet("fd00:8::/64"), true, Immutable.emptyMap())),
+                                SHOP,
+                                subnet("fd00:5::/64"),
+                                false,
+                                Immutable.sorted(Map.of(address(SERVICE), behind)),
+                                Table.empty()),
+                        new Ipv6Bridge(BACK, subnet("fd00:6::/64"), false, Immutable.emptyMap(), Table.empty()),
+                        new Ipv6Bridge(INNER, subnet("fd00:8::/64"), true, Immutable.emptyMap(), Table.empty())),
                 Immutable.sorted(List.of(SHOP, BACK, INNER)),
                 behind.isEmpty() ? List.of() : List.of(published),
                 Immutable.sorted(List.of(

@@ -56,7 +56,8 @@ class NonMemberTrafficTest {
                         4789, address("198.19.0.1"), nodes, 4788, Immutable.sorted(List.of(ENCRYPTED, ENCRYPTED + 1)))),
                 Immutable.sorted(List.of(
                         new EngineSubnet(BRIDGE, Subnet.parse("10.5.0.0/24").orElseThrow()))),
-                List.of(new BridgeRules(BRIDGE, address("10.5.0.241"), false, Table.empty())),
+                List.of(new BridgeRules(
+                        BRIDGE, address("10.5.0.241"), false, Optional.empty(), Table.empty(), Table.empty())),
                 0,
                 List.of(new PortRules("tcp", Optional.empty(), 8080, true, own, 2000, own)),
                 Immutable.sorted(List.of(address("10.5.0.2"))));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.Table;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -18,8 +19,8 @@ class PublishedHostAddressesTest {
                 bridge 1 br-ours 10.5.0
                 bridge 1 docker0 172.17.0
                 """)) {
-            var requested = new PublishedHostAddresses(
-                    List.of(new BridgeRules("br-ours", address("10.5.0.241"), false, Table.empty())));
+            var requested = new PublishedHostAddresses(List.of(new BridgeRules(
+                    "br-ours", address("10.5.0.241"), false, Optional.empty(), Table.empty(), Table.empty())));
 
             hosts.inside(
                     "h1",

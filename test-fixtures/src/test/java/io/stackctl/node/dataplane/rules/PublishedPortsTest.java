@@ -92,7 +92,13 @@ class PublishedPortsTest {
                 Immutable.sorted(host == 3 ? List.<EngineSubnet>of() : List.of(new EngineSubnet(BRIDGE, SUBNET))),
                 host == 3
                         ? List.of()
-                        : List.of(new BridgeRules(BRIDGE, address("10.5.0.24" + host), false, Table.empty())),
+                        : List.of(new BridgeRules(
+                                BRIDGE,
+                                address("10.5.0.24" + host),
+                                false,
+                                Optional.empty(),
+                                Table.empty(),
+                                Table.empty())),
                 0,
                 List.of(
                         new PortRules("tcp", Optional.empty(), 8080, true, all, 2000, own),
@@ -294,7 +300,13 @@ class PublishedPortsTest {
                 .apply(new NodeRules(
                         known.paths(),
                         known.engineSubnets(),
-                        List.of(new BridgeRules(bridge.name(), bridge.gateway(), true, bridge.services())),
+                        List.of(new BridgeRules(
+                                bridge.name(),
+                                bridge.gateway(),
+                                true,
+                                Optional.empty(),
+                                bridge.services(),
+                                Table.empty())),
                         known.resolverPort(),
                         known.ports(),
                         known.tasks()));

@@ -65,7 +65,8 @@ class VirtualIpRulesTest {
                 Optional.empty(),
                 Immutable.sorted(List.of(
                         new EngineSubnet(BRIDGE, Subnet.parse("10.5.0.0/24").orElseThrow()))),
-                List.of(new BridgeRules(BRIDGE, address("10.5.0.241"), internal, services)),
+                List.of(new BridgeRules(
+                        BRIDGE, address("10.5.0.241"), internal, Optional.empty(), services, Table.empty())),
                 resolver,
                 ports,
                 Immutable.sorted(List.of(address("10.5.0.2"), address("10.5.0.3"), address("10.5.0.4"))));

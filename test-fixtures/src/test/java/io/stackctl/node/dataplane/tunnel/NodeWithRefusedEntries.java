@@ -80,7 +80,8 @@ final class NodeWithRefusedEntries {
         endpoints.computeIfPresent(PLAIN, (_, known) -> known.with(TwoNodes.container(3), container));
         var paths = new TreeMap<>(nodeState.transit().orElseThrow().nodes());
         paths.put(TwoNodes.transit(3), node);
-        var nodes = new TransitNodes(paths, Collections.emptySortedSet(), Immutable.emptyMap());
+        var nodes = new TransitNodes(
+                paths, Collections.emptySortedSet(), Immutable.emptyMap(), Collections.emptySortedSet());
         return new NodePicture(
                 nodeState.revision().next(),
                 nodeState.node(),
@@ -89,8 +90,12 @@ final class NodeWithRefusedEntries {
                 nodeState.zones(),
                 nodeState.frontends(),
                 endpoints,
-                Optional.of(
-                        new Transit(TwoNodes.transit(1), ClusterSettings.DATA_PATH_PORT, Transit.USUAL_PREFIX, nodes)),
+                Optional.of(new Transit(
+                        TwoNodes.transit(1),
+                        ClusterSettings.DATA_PATH_PORT,
+                        Transit.USUAL_PREFIX,
+                        nodes,
+                        ClusterSettings.WIREGUARD_PORT)),
                 nodeState.services());
     }
 

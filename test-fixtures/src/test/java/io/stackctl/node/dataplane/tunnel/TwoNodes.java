@@ -40,13 +40,23 @@ record TwoNodes(int own, int other) {
         var spec = new NetworkSpec(id.value(), "overlay", options, false, false, Immutable.emptyMap(), List.of());
         var tunnel = new Tunnel(new Vxlan(vxlan, mtu, encrypted), ClusterSettings.DATA_PATH_PORT);
         return new NetworkAssignment(
-                id, spec, Subnet.parse("10.50.0.0/24").orElseThrow(), container(own), Optional.of(tunnel));
+                id,
+                spec,
+                Subnet.parse("10.50.0.0/24").orElseThrow(),
+                container(own),
+                Optional.of(tunnel),
+                Optional.empty(),
+                Optional.empty());
     }
 
     /** {@code keys} maps the nodes' transit addresses to their public keys. */
     NodePicture nodeState(Map<Ipv4Address, String> keys, List<NetworkAssignment> shared) {
         var paths = Map.of(transit(own), underlay(own), transit(other), underlay(other));
-        var nodes = new TransitNodes(Immutable.sorted(paths), Collections.emptySortedSet(), Immutable.sorted(keys));
+        var nodes = new TransitNodes(
+                Immutable.sorted(paths),
+                Collections.emptySortedSet(),
+                Immutable.sorted(keys),
+                Collections.emptySortedSet());
         var networks = new TreeMap<NetworkId, NetworkAssignment>();
         var endpoints = new TreeMap<NetworkId, Table<Ipv4Address, String>>();
         for (var network : shared) {
@@ -65,7 +75,12 @@ record TwoNodes(int own, int other) {
                 Immutable.emptyMap(),
                 List.of(),
                 endpoints,
-                Optional.of(new Transit(transit(own), ClusterSettings.DATA_PATH_PORT, Transit.USUAL_PREFIX, nodes)),
+                Optional.of(new Transit(
+                        transit(own),
+                        ClusterSettings.DATA_PATH_PORT,
+                        Transit.USUAL_PREFIX,
+                        nodes,
+                        ClusterSettings.WIREGUARD_PORT)),
                 Immutable.emptyMap());
     }
 }
