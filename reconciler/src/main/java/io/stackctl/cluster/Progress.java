@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.Optional;
 
 /** The state of a service's rollout. The updater keeps all of its state here or on the tasks, none in memory. */
-public sealed interface Progress {
+public sealed interface Progress extends RollbackPredicates {
     /** No rollout is in progress. Current and new tasks use the service's spec version. */
     record Settled() implements Progress {}
 

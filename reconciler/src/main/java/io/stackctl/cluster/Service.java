@@ -129,9 +129,8 @@ public record Service(
         var current = Optional.of(version);
         var rollbackTarget = switch (progress) {
             case Progress.Settled _, Progress.RolledBack _ -> current;
-            case Progress.Rolling rolling when rolling.direction() == Progress.Direction.BACK -> current;
-            case Progress.Paused paused when paused.direction() == Progress.Direction.BACK -> current;
-            case Progress.Rolling _, Progress.Paused _ -> previous.or(() -> current);
+            case Progress.Rolling _, Progress.Paused _ ->
+                progress.isUnfinishedRollback() ? current : previous.or(() -> current);
         };
         return ServiceCopy.of(this)
                 .version(next)

@@ -106,7 +106,7 @@ public final class ServiceDetails {
                                 .text("Message", COMPLETED))
                         : Optional.empty();
             case Progress.Rolling rolling ->
-                updated(service) || rolling.direction() == Progress.Direction.BACK
+                updated(service) || rolling.isRollingBack()
                         ? Optional.of(new Fields()
                                 .text("State", state(progress))
                                 .text("StartedAt", rolling.startedAt().toString())
@@ -135,9 +135,8 @@ public final class ServiceDetails {
     public static String state(Progress progress) {
         return switch (progress) {
             case Progress.Settled _ -> "completed";
-            case Progress.Rolling rolling ->
-                rolling.direction() == Progress.Direction.BACK ? "rollback_started" : "updating";
-            case Progress.Paused paused -> paused.direction() == Progress.Direction.BACK ? "rollback_paused" : "paused";
+            case Progress.Rolling rolling -> rolling.isRollingBack() ? "rollback_started" : "updating";
+            case Progress.Paused paused -> paused.isPausedRollback() ? "rollback_paused" : "paused";
             case Progress.RolledBack _ -> "rollback_completed";
         };
     }

@@ -1,7 +1,6 @@
 package io.stackctl.plan;
 
 import io.stackctl.cluster.ClusterState;
-import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Slot;
 import io.stackctl.rollout.SlotUpdates;
@@ -17,8 +16,7 @@ final class Effects {
         int replaced = SlotUpdates.count(state, service, wanted)
                 + new StartedTasks(state, service, running, wanted).movedGlobalTasks();
         if (replaced > 0 || Replacement.needed(running, wanted)) {
-            boolean back = service.progress() instanceof Progress.Rolling rolling
-                    && rolling.direction() == Progress.Direction.BACK;
+            boolean back = service.progress().isRollingBack();
             Rollout policy = back ? wanted.rollback() : wanted.update();
             Rollout.Order order = SlotUpdates.keepsSingleWriter(service, wanted, running, new Slot.Replica(1))
                     ? Rollout.Order.STOP_FIRST

@@ -5,7 +5,6 @@ import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Slot;
-import io.stackctl.release.rollback.Rollbacks;
 import io.stackctl.rollout.RestartRules;
 import io.stackctl.rollout.SlotUpdates;
 import io.stackctl.schedule.Place;
@@ -13,7 +12,6 @@ import io.stackctl.schedule.Slots;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.project.ProjectLifecycle;
 import java.time.Instant;
-import java.util.Optional;
 
 /**
  * Counts the slots that a deploy starts again although their spec is unchanged. In a project, those are all whose tasks have
@@ -39,7 +37,7 @@ final class EndedSlots {
     static int countFailed(ClusterState state, Service service, ServiceSpec spec, Instant when) {
         if (service.stopped()
                 || service.progress() instanceof Progress.Paused
-                || Rollbacks.direction(service).equals(Optional.of(Progress.Direction.BACK))) {
+                || service.progress().isUnfinishedRollback()) {
             return 0;
         }
         var slots = Slots.of(service, spec, Place.all(state.tasks().of(service.id())), state.nodes());

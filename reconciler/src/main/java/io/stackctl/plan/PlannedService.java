@@ -1,7 +1,6 @@
 package io.stackctl.plan;
 
 import io.stackctl.cluster.ClusterState;
-import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.spec.ServiceSpec;
 import java.util.Optional;
@@ -34,9 +33,7 @@ record PlannedService(Optional<Service> before, Optional<ServiceSpec> liveSpec, 
 
     /** Whether the service returns to an earlier spec. */
     boolean rollsBack() {
-        return changesVersion()
-                && after.progress() instanceof Progress.Rolling rolling
-                && rolling.direction() == Progress.Direction.BACK;
+        return changesVersion() && after.progress().isRollingBack();
     }
 
     boolean replacesTasks() {

@@ -64,8 +64,7 @@ final class RollbackCompletion {
 
     /** The operator may just have removed the obstacle, so a task that has used half of its progress deadline gets a new one. */
     private static boolean isNearDeadline(Release release, Service service, Instant now) {
-        if (!(service.progress() instanceof Progress.Rolling rolling)
-                || rolling.direction() != Progress.Direction.BACK) {
+        if (!(service.progress() instanceof Progress.Rolling rolling) || !rolling.isRollingBack()) {
             return false;
         }
         Instant halfway = now.minus(

@@ -166,8 +166,7 @@ public final class ServiceOperations {
         if (!(progress instanceof Progress.Rolling rolling)) {
             return progress;
         }
-        var cause = new RolloutCause.Interrupted(
-                rolling.direction() == Progress.Direction.BACK, operation == Operation.STOP, rolling.cause());
+        var cause = new RolloutCause.Interrupted(rolling.isRollingBack(), operation == Operation.STOP, rolling.cause());
         return new Progress.Paused(rolling.direction(), cause, now, true);
     }
 

@@ -62,7 +62,7 @@ final class ProjectRollout {
 
     /** When the deploy that this rollout belongs to times out. A rollback, or a rollout begun later, has no deadline. */
     static Optional<Instant> deadline(TickDraft draft, Service service, Progress.Rolling rolling) {
-        if (rolling.direction() == Progress.Direction.BACK) {
+        if (rolling.isRollingBack()) {
             return Optional.empty();
         }
         Optional<Instant> deadline =

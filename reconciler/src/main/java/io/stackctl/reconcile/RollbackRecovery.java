@@ -23,7 +23,7 @@ final class RollbackRecovery {
     private RollbackRecovery() {}
 
     static void run(TickDraft draft, Service service, Progress.Paused paused) {
-        if (paused.direction() != Progress.Direction.BACK || paused.userRequested() || service.stopped()) {
+        if (!paused.isPausedRollback() || paused.userRequested() || service.stopped()) {
             return;
         }
         int expectedSlots = RolloutOutcome.expectedSlots(draft, service);

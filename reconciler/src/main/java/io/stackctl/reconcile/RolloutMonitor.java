@@ -68,7 +68,7 @@ final class RolloutMonitor {
      */
     static boolean onlyRetries(TickDraft draft, Service service, Progress.Rolling rolling) {
         ServiceSpec spec = draft.spec(service);
-        if (rolling.direction() == Progress.Direction.BACK
+        if (rolling.isRollingBack()
                 || !service.updatedAt().isBefore(rolling.startedAt())
                 || ProjectLifecycle.applies(spec)
                 || !SlotHealth.isKeptRunning(spec)) {

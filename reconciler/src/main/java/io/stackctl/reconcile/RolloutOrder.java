@@ -71,7 +71,7 @@ final class RolloutOrder {
 
     /** The nearest dependency that the service's rollout waits for. */
     Optional<Dependency> blockingDependency(Service service) {
-        if (!isRollingBack(service)) {
+        if (!service.progress().isUnfinishedRollback()) {
             return findNearest(service, dependency -> concernsUpdate(service, dependency) && blocksUpdate(dependency));
         }
         if (service.progress() instanceof Progress.Rolling rolling) {
@@ -144,7 +144,7 @@ final class RolloutOrder {
 
     /** Schedules a tick for when a rollback stops waiting for a migration. */
     void wakeAtRollbackDeadline(Service service) {
-        if (isRollingBack(service)
+        if (service.progress().isUnfinishedRollback()
                 && service.progress() instanceof Progress.Rolling rolling
                 && !isOverdue(service, rolling)) {
             draft.wakeAt(service, rollbackDeadline(service, rolling));
@@ -156,7 +156,7 @@ final class RolloutOrder {
         Service other = dependency.service();
         // The dependency's own rollout decides how long it may take. If that failed in this tick, wait for one more, so
         // that a rollback of the release reports that failure as its cause.
-        if (isRollingBack(service) || isRolling(other) || wasRollingBeforeThisTick(other)) {
+        if (service.progress().isUnfinishedRollback() || isRolling(other) || wasRollingBeforeThisTick(other)) {
             return Optional.empty();
         }
         boolean cannotBeMet = Release.failure(other).isPresent()
@@ -242,13 +242,5 @@ final class RolloutOrder {
 
     private static boolean isRolling(Service service) {
         return service.progress() instanceof Progress.Rolling;
-    }
-
-    private static boolean isRollingBack(Service service) {
-        return switch (service.progress()) {
-            case Progress.Rolling rolling -> rolling.direction() == Progress.Direction.BACK;
-            case Progress.Paused paused -> paused.direction() == Progress.Direction.BACK;
-            case Progress.Settled _, Progress.RolledBack _ -> false;
-        };
     }
 }

@@ -39,7 +39,7 @@ final class RolloutOutcome {
             Rollout policy,
             SlotRolloutStates slots,
             Function<Action, RolloutCause> causeFor) {
-        if (rolling.direction() == Progress.Direction.BACK) {
+        if (rolling.isRollingBack()) {
             return pause(draft, service, rolling, slots, causeFor.apply(Action.PAUSE_ROLLBACK));
         }
         RolloutCause pauseCause = causeFor.apply(Action.PAUSE_UPDATE);

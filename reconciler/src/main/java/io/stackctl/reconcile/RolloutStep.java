@@ -219,7 +219,7 @@ final class RolloutStep {
 
     /** The release that is rolled back if this rollout fails. */
     private Optional<Release> releaseUndoneByFailure() {
-        if (rolling.direction() == Progress.Direction.BACK || policy.onFailure() != Rollout.OnFailure.ROLLBACK) {
+        if (rolling.isRollingBack() || policy.onFailure() != Rollout.OnFailure.ROLLBACK) {
             return Optional.empty();
         }
         return RolloutMonitor.releaseToRollBack(draft, service);

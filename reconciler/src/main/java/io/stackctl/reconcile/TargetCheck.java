@@ -32,7 +32,7 @@ record TargetCheck(boolean waiting, Optional<RolloutCause> failure, Optional<Tar
                 NetworkSidecars.partners(state, service).stream()
                         .map(partner -> member(state, partner))
                         .toList(),
-                PortReadiness.isRollingBack(state, service));
+                PortReadiness.isRestoring(state, service));
         boolean waiting = false;
         Optional<TargetChange> warning = Optional.empty();
         for (TargetWait wait : waits) {

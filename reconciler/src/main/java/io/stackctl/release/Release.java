@@ -50,7 +50,8 @@ public record Release(ClusterState cluster, Stack stack, StackRevision revision)
         if (revision.awaitsPreDeploy()) {
             return ReleaseState.PREPARING;
         }
-        boolean restoring = revision.restores().isPresent() && services().anyMatch(Release::isRollingBack);
+        boolean restoring = revision.restores().isPresent()
+                && services().map(Service::progress).anyMatch(Progress::isRollingBack);
         return restoring ? ReleaseState.ROLLING_BACK : ReleaseState.ROLLING;
     }
 
@@ -242,9 +243,5 @@ public record Release(ClusterState cluster, Stack stack, StackRevision revision)
     private static boolean isUnpausedOrCanary(Service service) {
         return !(service.progress() instanceof Progress.Paused paused)
                 || (paused.userRequested() && service.canary().isPresent());
-    }
-
-    private static boolean isRollingBack(Service service) {
-        return service.progress() instanceof Progress.Rolling rolling && rolling.direction() == Progress.Direction.BACK;
     }
 }

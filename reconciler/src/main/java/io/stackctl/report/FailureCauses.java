@@ -102,8 +102,7 @@ public final class FailureCauses {
 
     private boolean stoppedRollback(Fault fault) {
         return fault instanceof Fault.RolloutStopped stopped
-                && service(stopped.service()).service().progress() instanceof Progress.Paused paused
-                && paused.direction() == Progress.Direction.BACK;
+                && service(stopped.service()).service().progress().isPausedRollback();
     }
 
     /** Why the automatic rollback failed or was refused. */
@@ -314,7 +313,7 @@ public final class FailureCauses {
     private Optional<SpecKey> abandonedSpec(ServiceState state) {
         Service service = state.service();
         boolean rollbackFailed = service.progress() instanceof Progress.Paused paused
-                && paused.direction() == Progress.Direction.BACK
+                && paused.isPausedRollback()
                 && isOwnFailure(paused.cause());
         return facts
                 .history()

@@ -1,7 +1,6 @@
 package io.stackctl.report;
 
 import io.stackctl.cluster.Desired;
-import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Task;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,12 +64,6 @@ final class NextSteps {
                         .anyMatch(listed -> listed.id().equals(task.id()) && listed.desired() != Desired.REMOVE);
     }
 
-    private static boolean isRollingBack(StackStatus status) {
-        return status.services().stream()
-                .anyMatch(service -> service.service().progress() instanceof Progress.Rolling rolling
-                        && rolling.direction() == Progress.Direction.BACK);
-    }
-
     private static List<NextStep> undoing(ReleaseFacts facts) {
         return switch (facts.scope()) {
             case STACK ->
@@ -79,7 +72,7 @@ final class NextSteps {
                                 RecoveryHints.ofRollouts(stack, facts.status().services()))
                         .orElse(List.of());
             case SERVICE_UPDATE ->
-                isRollingBack(facts.status())
+                facts.status().hasServiceRollingBack()
                         ? List.of()
                         : List.of(RecoveryHints.serviceRollback(facts.status().name()));
             case SERVICE -> List.of();

@@ -292,8 +292,8 @@ public record RolloutWaits(StackStatus status, Optional<StackRevision> revision)
                 service.previousSpec().filter(service.spec()::keepsTasksOf).isPresent();
         Predicate<Task> kept = task -> task.serving() instanceof Serving.In
                 && (keepsAllTasks || task.version().equals(service.service().version()));
-        boolean rollingBack = rolling.direction() == Progress.Direction.BACK
-                || revision.flatMap(StackRevision::restores).isPresent();
+        boolean rollingBack =
+                rolling.isRestoring(revision.flatMap(StackRevision::restores).isPresent());
         List<TargetWait.Member> others =
                 status.services().stream().map(RolloutWaits::member).toList();
         return TargetWait.of(member(service), rolling, kept, others, rollingBack).stream()

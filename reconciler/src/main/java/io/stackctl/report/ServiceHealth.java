@@ -138,8 +138,7 @@ public record ServiceHealth(
             }
             return switch (progress) {
                 case Progress.Paused paused -> healthWhileHeld(paused);
-                case Progress.Rolling rolling
-                when rolling.direction() == Progress.Direction.BACK -> healthDuringRollback(rolling);
+                case Progress.Rolling rolling when rolling.isRollingBack() -> healthDuringRollback(rolling);
                 case Progress.Rolling _ -> healthDuringRollout();
                 case Progress.RolledBack(var cause, var at)
                 when !cause.isRequested() ->
@@ -175,7 +174,7 @@ public record ServiceHealth(
         }
 
         private State failedState(Progress.Paused paused) {
-            if (paused.direction() == Progress.Direction.BACK) {
+            if (paused.isPausedRollback()) {
                 return State.ROLLBACK_FAILED;
             }
             if (service.spec().mode().job()) {

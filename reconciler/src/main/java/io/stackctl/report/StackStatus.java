@@ -49,4 +49,9 @@ public record StackStatus(
         return new StackStatus(
                 revision, name, phase, stackRevision, services, nodes, at.plus(elapsed), rollbackReason, failedTask);
     }
+
+    boolean hasServiceRollingBack() {
+        return services.stream()
+                .anyMatch(service -> service.service().progress().isRollingBack());
+    }
 }

@@ -51,7 +51,7 @@ public sealed interface Verdict {
                 // A rollback that predates this deploy, or that was requested, is the intended state.
                 !newer && (expected.rollback() || !expected.changed()) ? settled(status, expected) : rolledBack(status);
             case ROLLING ->
-                replaced && !isRollingBack(status) ? new Superseded(status.stackRevision()) : new InProgress();
+                replaced && !status.hasServiceRollingBack() ? new Superseded(status.stackRevision()) : new InProgress();
             case PAUSED -> replaced ? new Superseded(status.stackRevision()) : paused(status, expected);
             case SETTLED -> newer ? new Superseded(status.stackRevision()) : settled(status, expected);
         };
@@ -106,12 +106,6 @@ public sealed interface Verdict {
     /** Returns whether the newer revision is the cluster's automatic rollback of the awaited revision. */
     private static boolean isAutomaticRollback(StackStatus status, Expectation expected) {
         return status.rollbackReason().isPresent() && status.stackRevision() == expected.stackRevision() + 1;
-    }
-
-    private static boolean isRollingBack(StackStatus status) {
-        return status.services().stream()
-                .anyMatch(service -> service.service().progress() instanceof Progress.Rolling rolling
-                        && rolling.direction() == Progress.Direction.BACK);
     }
 
     /** The manager watches for crashes only until the release settles, but the command also waits for every slot to serve. */

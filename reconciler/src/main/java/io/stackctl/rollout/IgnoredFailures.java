@@ -100,7 +100,7 @@ public final class IgnoredFailures {
     private static boolean belongsToRollback(Service service, Task task) {
         return service.progress() instanceof Progress.RolledBack completed
                 ? !task.createdAt().isAfter(completed.at())
-                : Rollbacks.direction(service).equals(Optional.of(Progress.Direction.BACK));
+                : service.progress().isUnfinishedRollback();
     }
 
     /** Whether the current revision is a rollback, and the service still has its spec, apart from restarts. */

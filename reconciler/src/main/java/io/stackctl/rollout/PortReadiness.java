@@ -70,7 +70,7 @@ public final class PortReadiness {
                 .get(task.service())
                 .filter(service -> !SharedNamespaces.of(state.spec(service)).isEmpty()
                         && service.progress() instanceof Progress.Rolling
-                        && !isRollingBack(state, service))
+                        && !isRestoring(state, service))
                 .flatMap(service -> predecessor(
                                 state, state.tasks().of(service.id()).values(), task)
                         .flatMap(previous -> OwnerPorts.loss(state, service, previous, task, ports)));
@@ -79,7 +79,7 @@ public final class PortReadiness {
     private static Optional<PortLoss> conclusiveLoss(
             ClusterState state, Service service, Task task, ListeningPorts ports) {
         ServiceSpec own = state.spec(task.spec());
-        if (isRollingBack(state, service)) {
+        if (isRestoring(state, service)) {
             // The restored version may never have had the port, so only the rejected version waits without a limit.
             return state.spec(service).keepsTasksOf(own) ? Optional.empty() : lossOfRejectedVersion(task, ports);
         }
@@ -107,7 +107,7 @@ public final class PortReadiness {
             return Optional.empty();
         }
         boolean isCurrent = state.spec(service).keepsTasksOf(state.spec(task.spec()));
-        if (isCurrent && (isRollingBack(state, service) || sidecarAwaits(state, service))) {
+        if (isCurrent && (isRestoring(state, service) || sidecarAwaits(state, service))) {
             return Optional.empty();
         }
         return predecessor(state, state.tasks().of(service.id()).values(), task)
@@ -155,7 +155,7 @@ public final class PortReadiness {
             Progress.Rolling rolling,
             List<Place> places,
             Optional<TargetChange> closedTarget) {
-        if (isRollingBack(state, service) || (service.previous().isEmpty() && closedTarget.isEmpty())) {
+        if (isRestoring(state, service) || (service.previous().isEmpty() && closedTarget.isEmpty())) {
             return List.of();
         }
         return places.stream()
@@ -270,13 +270,12 @@ public final class PortReadiness {
         return spec.container().healthcheck().filter(check -> !check.disabled()).isPresent();
     }
 
-    public static boolean isRollingBack(ClusterState state, Service service) {
-        return service.progress() instanceof Progress.Rolling rolling
-                && (rolling.direction() == Progress.Direction.BACK
-                        || Release.of(state, service)
-                                .filter(release -> release.controlsRolloutOf(service))
-                                .flatMap(release -> release.revision().restores())
-                                .isPresent());
+    public static boolean isRestoring(ClusterState state, Service service) {
+        return service.progress()
+                .isRestoring(Release.of(state, service)
+                        .filter(release -> release.controlsRolloutOf(service))
+                        .flatMap(release -> release.revision().restores())
+                        .isPresent());
     }
 
     /** A restart has no predecessor, because nothing would end its wait, unless an older task still fills the slot. */

@@ -45,8 +45,7 @@ public final class SlotUpdates {
      * inherited from an older file, and must not add a writer beside a version that was deployed to have its storage alone.
      */
     public static boolean keepsSingleWriter(Service service, ServiceSpec restored, ServiceSpec outgoing, Slot slot) {
-        boolean rollingBack = service.progress() instanceof Progress.Rolling rolling
-                && rolling.direction() == Progress.Direction.BACK;
+        boolean rollingBack = service.progress().isRollingBack();
         return rollingBack
                 && restored.update().order() == Rollout.Order.START_FIRST
                 && (outgoing.update().order() == Rollout.Order.STOP_FIRST

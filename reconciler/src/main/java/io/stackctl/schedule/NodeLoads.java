@@ -257,7 +257,7 @@ public final class NodeLoads {
 
     /** If a failed update only moved tasks, the restored spec would fail on that node too. */
     private boolean rollbackWouldRepeat(Service service, RecentFailures.Failure failure) {
-        return Slots.isRollingBack(service)
+        return service.progress().isRollingBack()
                 && !failure.version().equals(service.version())
                 && state.specs()
                         .get(new SpecKey(service.id(), failure.version()))

@@ -54,7 +54,9 @@ public record Slots(List<Place> kept, List<Place> surplus, List<Slot> missing, i
 
     /** Also handles a stopped service, which needs no slots. A stopped job keeps only its finished slots. */
     public static Slots of(Service service, ServiceSpec spec, List<Place> places, Iterable<Node> nodes) {
-        if (!service.stopped() && isRollingBack(service) && spec.mode() instanceof Mode.Replicated(int replicas)) {
+        if (!service.stopped()
+                && service.progress().isRollingBack()
+                && spec.mode() instanceof Mode.Replicated(int replicas)) {
             return replicated(spec, places, replicas, ScaleDown::longestRunningFirst);
         }
         // The last run of a schedule that left the files may finish.
@@ -80,8 +82,9 @@ public record Slots(List<Place> kept, List<Place> surplus, List<Slot> missing, i
             return of(service, spec, places, nodes);
         }
         return replicated(spec, places, replicas, used -> {
-            List<Place> order =
-                    isRollingBack(service) ? ScaleDown.longestRunningFirst(used) : ScaleDown.keepFirst(used);
+            List<Place> order = service.progress().isRollingBack()
+                    ? ScaleDown.longestRunningFirst(used)
+                    : ScaleDown.keepFirst(used);
             return ScaleDown.replacedFirst(service, order);
         });
     }
@@ -117,10 +120,6 @@ public record Slots(List<Place> kept, List<Place> surplus, List<Slot> missing, i
             (place.inUse() && (active || ended <= keep) ? kept : surplus).add(place);
         }
         return new Slots(kept.reversed(), surplus, List.of(), kept.size());
-    }
-
-    static boolean isRollingBack(Service service) {
-        return service.progress() instanceof Progress.Rolling rolling && rolling.direction() == Progress.Direction.BACK;
     }
 
     private static Slots replicated(

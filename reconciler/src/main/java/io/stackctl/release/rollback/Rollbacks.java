@@ -160,7 +160,7 @@ public final class Rollbacks {
         if (service.progress() instanceof Progress.RolledBack rolledBack) {
             return rolledBack.failed() && rolledBack.at().isAfter(service.updatedAt());
         }
-        return direction(service).equals(Optional.of(Progress.Direction.BACK))
+        return service.progress().isUnfinishedRollback()
                 && release.key(service.id())
                         .filter(key -> service.version().compareTo(key.version()) >= 0)
                         .isPresent();
@@ -191,7 +191,7 @@ public final class Rollbacks {
     public static boolean restoresConvergedSpec(ClusterState state, Service service) {
         Optional<Release> release = Release.of(state, service).filter(found -> found.controlsRolloutOf(service));
         if (release.isEmpty()) {
-            return direction(service).equals(Optional.of(Progress.Direction.BACK));
+            return service.progress().isUnfinishedRollback();
         }
         ServiceSpec spec = state.spec(service);
         return release.get().stack().revisions().stream()

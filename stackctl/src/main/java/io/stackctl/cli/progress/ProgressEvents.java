@@ -199,7 +199,7 @@ public final class ProgressEvents {
         }
         switch (current) {
             case Progress.Rolling rolling
-            when rolling.direction() == Progress.Direction.BACK ->
+            when rolling.isRollingBack() ->
                 collected.add(rolling.why()
                         .map(reason -> ProgressEvent.rolloutFailure(service.shortName(), "rolling back", reason))
                         .orElseGet(() -> ProgressEvent.of(service.shortName(), "rolling back")));

@@ -38,11 +38,6 @@ enum ReleaseStage {
     }
 
     private static boolean goesBack(Progress progress) {
-        return switch (progress) {
-            case Progress.Rolling rolling -> rolling.direction() == Progress.Direction.BACK;
-            case Progress.Paused paused -> paused.direction() == Progress.Direction.BACK;
-            case Progress.RolledBack _ -> true;
-            case Progress.Settled _ -> false;
-        };
+        return progress.isUnfinishedRollback() || progress instanceof Progress.RolledBack;
     }
 }

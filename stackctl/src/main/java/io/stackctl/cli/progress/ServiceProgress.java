@@ -1,8 +1,6 @@
 package io.stackctl.cli.progress;
 
-import io.stackctl.cluster.Progress;
 import io.stackctl.report.Expectation;
-import io.stackctl.report.ServiceState;
 import io.stackctl.report.StackStatus;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,11 +41,7 @@ public final class ServiceProgress {
         if (service.spec().mode().job()) {
             return "job progress: " + counts + " complete";
         }
-        return "overall progress: " + (isRollingBack(service) ? "rolling back update: " : "") + counts + " tasks";
-    }
-
-    private static boolean isRollingBack(ServiceState service) {
-        return service.service().progress() instanceof Progress.Rolling rolling
-                && rolling.direction() == Progress.Direction.BACK;
+        return "overall progress: " + (service.service().progress().isRollingBack() ? "rolling back update: " : "")
+                + counts + " tasks";
     }
 }

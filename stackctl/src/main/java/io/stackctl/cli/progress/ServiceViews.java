@@ -156,7 +156,7 @@ final class ServiceViews {
                 line(Mark.FAILED, ServiceView.PAUSED, TaskDescriptions.oneLine(paused.why()));
             case Progress.RolledBack rollback -> rolledBack(rollback);
             case Progress.Rolling rolling
-            when rolling.direction() == Progress.Direction.BACK ->
+            when rolling.isRollingBack() ->
                 rolling.why()
                         .map(why -> pendingLine(Mark.MOVING, "rolling back", TaskDescriptions.oneLine(why)))
                         .orElseGet(() -> pendingLine(Mark.MOVING, "rolling back"));

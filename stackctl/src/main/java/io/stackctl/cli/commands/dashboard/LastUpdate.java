@@ -55,7 +55,7 @@ final class LastUpdate {
     private Optional<Update> findUpdate(ServiceState service) throws ClusterException, InterruptedException {
         var current = service.service().spec();
         var progress = service.service().progress();
-        if (!ServiceFields.isRollingBack(progress) && !(progress instanceof Progress.RolledBack)) {
+        if (!progress.isUnfinishedRollback() && !(progress instanceof Progress.RolledBack)) {
             return Optional.of(new Update(current, service.previousSpec(), service.spec()));
         }
         // A rollback clears the previous spec, so only the tasks still refer to the version that was undone.

@@ -78,7 +78,7 @@ final class ServiceFields {
                 .put("scales", Value.of(service.spec().mode() instanceof Mode.Replicated))
                 .put("job", Value.of(service.spec().mode().job()))
                 .put("canary", Value.of(service.service().canary().isPresent()))
-                .put("reverting", Value.of(isRollingBack(service.service().progress())))
+                .put("reverting", Value.of(service.service().progress().isUnfinishedRollback()))
                 .put("undo", Value.of(rollbackScope(service.service(), stack)))
                 .put("onlyRestarted", Value.of(tasks.wasOnlyRestarted(service)))
                 .put("rollout", Value.of(rollout(service.service().progress())))
@@ -158,7 +158,7 @@ final class ServiceFields {
      */
     private static String rollbackScope(Service service, Optional<Stack> stack) {
         boolean stackRollingBack = stack.flatMap(Rollbacks::unfinishedTarget).isPresent();
-        if (service.preDeploy() || stackRollingBack || isRollingBack(service.progress())) {
+        if (service.preDeploy() || stackRollingBack || service.progress().isUnfinishedRollback()) {
             return "";
         }
         var unfinishedRevision = stack.flatMap(Stack::current).filter(ServiceFields::isUnfinished);
@@ -174,14 +174,6 @@ final class ServiceFields {
 
     static boolean isUnfinished(StackRevision revision) {
         return revision.result() == StackRevision.Result.ROLLING || revision.result() == StackRevision.Result.PAUSED;
-    }
-
-    static boolean isRollingBack(Progress progress) {
-        return switch (progress) {
-            case Progress.Rolling rolling -> rolling.direction() == Progress.Direction.BACK;
-            case Progress.Paused paused -> paused.direction() == Progress.Direction.BACK;
-            case Progress.Settled _, Progress.RolledBack _ -> false;
-        };
     }
 
     private static Fields port(PortSpec port) {
