@@ -34,9 +34,7 @@ public record Environment(SortedMap<String, Variable> variables) {
         }
     }
 
-    public static Environment empty() {
-        return of(Map.of());
-    }
+    
 
     /** Creates an environment from the variables of the CLI process. */
     public static Environment of(Map<String, String> variables) {

@@ -40,17 +40,9 @@ public final class EngineRequests {
     }
 
     /**
-     * Returns the requests as a JSON array of {@code path} and {@code body}, ending with a line break.
-     *
-     * @param file the file that the stack was converted from
-     */
-    public static String print(StackConverter.Converted converted, ComposeFile file) {
-        return print(converted, file, Reading.DOCKER_STACK);
-    }
-
-    /**
-     * With {@link Reading#STACKCTL}, the requests also include settings that {@code docker stack} drops, if the API has
-     * fields for them.
+     * Returns the requests as a JSON array of {@code path} and {@code body}, ending with a line break. {@code file} is
+     * the file that the stack was converted from. With {@link Reading#STACKCTL}, the requests also include settings
+     * that {@code docker stack} drops, if the API has fields for them.
      */
     public static String print(StackConverter.Converted converted, ComposeFile file, Reading reading) {
         StackSpec stack = converted.stack().orElseThrow();

@@ -32,9 +32,7 @@ public final class YamlPath {
         return new YamlPath(Optional.of(this), step, length + 1);
     }
 
-    public YamlPath child(int index) {
-        return child(Integer.toString(index));
-    }
+    
 
     /** The path without its last step; the root is its own parent. */
     public YamlPath parent() {

@@ -149,13 +149,13 @@ class CompositionTest {
                         """);
         ComposeLoader.Shown ours = ComposeLoader.loadForDisplay(
                 List.of("compose.yaml", "over.yaml"),
-                Environment.empty(),
+                Environment.of(Map.of()),
                 MemoryFiles.of(files),
                 true,
                 Reading.STACKCTL);
         ComposeLoader.Shown peers = ComposeLoader.loadForDisplay(
                 List.of("compose.yaml", "over.yaml"),
-                Environment.empty(),
+                Environment.of(Map.of()),
                 MemoryFiles.of(files),
                 true,
                 Reading.DOCKER_STACK);
@@ -200,6 +200,6 @@ class CompositionTest {
 
     private static ComposeLoader.Shown load(Map<String, String> files) {
         return ComposeLoader.loadForDisplay(
-                List.of("compose.yaml"), Environment.empty(), MemoryFiles.of(files), true, Reading.STACKCTL);
+                List.of("compose.yaml"), Environment.of(Map.of()), MemoryFiles.of(files), true, Reading.STACKCTL);
     }
 }

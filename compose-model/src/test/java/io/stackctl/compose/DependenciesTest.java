@@ -126,7 +126,7 @@ class DependenciesTest {
                 "a.yaml", "services: {web: {image: web, depends_on: [db]}, db: {image: db}}",
                 "b.yaml", "services: {web: {depends_on: {db: {condition: service_healthy}}}}"));
         ComposeLoader.Shown shown = ComposeLoader.loadForDisplay(
-                List.of("a.yaml", "b.yaml"), Environment.empty(), files, true, Reading.STACKCTL);
+                List.of("a.yaml", "b.yaml"), Environment.of(Map.of()), files, true, Reading.STACKCTL);
 
         assertThat(ConfigPrinter.print(shown.tree().orElseThrow())).contains("""
                     depends_on:
@@ -150,6 +150,6 @@ class DependenciesTest {
 
     private static ComposeLoader.Loaded load(String text, Reading reading) {
         return ComposeLoader.load(
-                List.of("compose.yaml"), Environment.empty(), MemoryFiles.of(Map.of("compose.yaml", text)), reading);
+                List.of("compose.yaml"), Environment.of(Map.of()), MemoryFiles.of(Map.of("compose.yaml", text)), reading);
     }
 }

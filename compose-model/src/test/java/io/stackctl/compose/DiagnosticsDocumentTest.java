@@ -54,7 +54,7 @@ class DiagnosticsDocumentTest {
     private static Diagnostics load(String yaml) {
         Files files = MemoryFiles.of(Map.of("compose.yaml", yaml));
         ComposeLoader.Loaded loaded =
-                ComposeLoader.load(List.of("compose.yaml"), Environment.empty(), files, Reading.STACKCTL);
+                ComposeLoader.load(List.of("compose.yaml"), Environment.of(Map.of()), files, Reading.STACKCTL);
         Optional<Diagnostics> converted = loaded.file()
                 .map(file -> StackConverter.convert("demo", file, files, Reading.STACKCTL)
                         .diagnostics());

@@ -39,6 +39,6 @@ class DockerSocketKeyTest {
 
     private static ComposeLoader.Loaded load(String keys) {
         var files = MemoryFiles.of(Map.of("compose.yaml", "services: {web: {image: web, " + keys + "}}"));
-        return ComposeLoader.load(List.of("compose.yaml"), Environment.empty(), files, Reading.STACKCTL);
+        return ComposeLoader.load(List.of("compose.yaml"), Environment.of(Map.of()), files, Reading.STACKCTL);
     }
 }

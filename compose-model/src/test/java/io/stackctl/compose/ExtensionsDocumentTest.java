@@ -55,7 +55,7 @@ class ExtensionsDocumentTest {
         assertThat(examples).isNotEmpty();
         for (String example : examples) {
             var files = MemoryFiles.of(Map.of("compose.yaml", example));
-            var loaded = ComposeLoader.load(List.of("compose.yaml"), Environment.empty(), files, reading);
+            var loaded = ComposeLoader.load(List.of("compose.yaml"), Environment.of(Map.of()), files, reading);
 
             assertThat(example).contains(key + ":");
             assertThat(loaded.diagnostics().all()).extracting(Diagnostic::code).containsExactlyElementsOf(expected);

@@ -24,7 +24,7 @@ class HeldConnectionsTest {
     private static ComposeLoader.Loaded load(String text) {
         return ComposeLoader.load(
                 List.of("compose.yaml"),
-                Environment.empty(),
+                Environment.of(Map.of()),
                 MemoryFiles.of(Map.of("compose.yaml", text)),
                 Reading.STACKCTL);
     }

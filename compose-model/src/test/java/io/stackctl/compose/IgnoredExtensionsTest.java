@@ -76,7 +76,7 @@ class IgnoredExtensionsTest {
     }
 
     private static Diagnostics load(Reading reading, Map<String, String> files, String... names) {
-        return ComposeLoader.load(List.of(names), Environment.empty(), MemoryFiles.of(files), reading)
+        return ComposeLoader.load(List.of(names), Environment.of(Map.of()), MemoryFiles.of(files), reading)
                 .diagnostics();
     }
 

@@ -32,14 +32,14 @@ class PreDeployTest {
         Files files = MemoryFiles.of(Map.of(
                 "a.yaml", "services: {web: {image: web, x-pre-deploy: ./migrate}}",
                 "b.yaml", "services: {web: {x-pre-deploy: ./check all}}"));
-        var loaded = ComposeLoader.load(List.of("a.yaml", "b.yaml"), Environment.empty(), files, Reading.STACKCTL);
+        var loaded = ComposeLoader.load(List.of("a.yaml", "b.yaml"), Environment.of(Map.of()), files, Reading.STACKCTL);
         assertThat(preDeploy(loaded, Reading.STACKCTL, "web")).containsExactly("./check", "all");
     }
 
     private static List<String> preDeploy(Reading reading, String service) {
         Files files = MemoryFiles.of(Map.of("compose.yaml", FILE));
         return preDeploy(
-                ComposeLoader.load(List.of("compose.yaml"), Environment.empty(), files, reading), reading, service);
+                ComposeLoader.load(List.of("compose.yaml"), Environment.of(Map.of()), files, reading), reading, service);
     }
 
     private static List<String> preDeploy(ComposeLoader.Loaded loaded, Reading reading, String service) {

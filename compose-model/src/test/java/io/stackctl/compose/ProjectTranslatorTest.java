@@ -80,13 +80,13 @@ class ProjectTranslatorTest {
     @Test
     void theStandardFileAndItsOverrideAreFound() {
         var files = MemoryFiles.of(Map.of("docker-compose.yml", "", "docker-compose.override.yml", ""));
-        assertThat(ProjectFiles.find(Environment.empty(), files))
+        assertThat(ProjectFiles.find(Environment.of(Map.of()), files))
                 .containsExactly("docker-compose.yml", "docker-compose.override.yml");
-        assertThat(ProjectFiles.find(Environment.empty(), MemoryFiles.of(Map.of("/compose.yaml", ""))))
+        assertThat(ProjectFiles.find(Environment.of(Map.of()), MemoryFiles.of(Map.of("/compose.yaml", ""))))
                 .containsExactly("../compose.yaml");
         assertThat(ProjectFiles.find(Environment.of(Map.of("COMPOSE_FILE", "a.yml:b.yml")), files))
                 .containsExactly("a.yml", "b.yml");
-        assertThat(ProjectFiles.find(Environment.empty(), MemoryFiles.of(Map.of())))
+        assertThat(ProjectFiles.find(Environment.of(Map.of()), MemoryFiles.of(Map.of())))
                 .isEmpty();
     }
 

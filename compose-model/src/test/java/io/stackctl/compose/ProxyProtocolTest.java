@@ -20,7 +20,7 @@ class ProxyProtocolTest {
     private static ComposeLoader.Loaded load(String text) {
         return ComposeLoader.load(
                 List.of("compose.yaml"),
-                Environment.empty(),
+                Environment.of(Map.of()),
                 MemoryFiles.of(Map.of("compose.yaml", text)),
                 Reading.STACKCTL);
     }

@@ -50,7 +50,7 @@ class ScheduleTest {
 
     private static Optional<ServiceSpec> spec(Reading reading, String service) {
         Files files = MemoryFiles.of(Map.of("compose.yaml", FILE));
-        var loaded = ComposeLoader.load(List.of("compose.yaml"), Environment.empty(), files, reading);
+        var loaded = ComposeLoader.load(List.of("compose.yaml"), Environment.of(Map.of()), files, reading);
         return StackConverter.convert("demo", loaded.file().orElseThrow(), files, reading)
                 .stack()
                 .orElseThrow()

@@ -200,7 +200,7 @@ class SpecificationKeysTest {
         assertThat(converted.secrets().getFirst().bytes()).asString().isEqualTo("s3cret");
         assertThat(ConfigPrinter.print(loaded.file().orElseThrow().tree())).doesNotContain("s3cret");
         assertThat(loaded.file().orElseThrow().toString()).doesNotContain("s3cret");
-        assertThat(ComposeLoader.load(List.of("compose.yaml"), Environment.empty(), files, Reading.STACKCTL)
+        assertThat(ComposeLoader.load(List.of("compose.yaml"), Environment.of(Map.of()), files, Reading.STACKCTL)
                         .diagnostics()
                         .errors())
                 .extracting(Diagnostic::code)
@@ -220,7 +220,7 @@ class SpecificationKeysTest {
                 "quoted.env", "A='one two' # said\nB=\"${A}!\"\n",
                 "raw.env", "C='one two'\n"));
         ComposeLoader.Loaded loaded =
-                ComposeLoader.load(List.of("compose.yaml"), Environment.empty(), files, Reading.STACKCTL);
+                ComposeLoader.load(List.of("compose.yaml"), Environment.of(Map.of()), files, Reading.STACKCTL);
 
         assertThat(stack(loaded, files)
                         .services()
@@ -239,7 +239,7 @@ class SpecificationKeysTest {
                 "raw.env",
                 "PW=pa$sword!\nOPTIONS=\"--size=2\"\n"));
         ComposeLoader.Loaded loaded =
-                ComposeLoader.load(List.of("compose.yaml"), Environment.empty(), files, Reading.STACKCTL);
+                ComposeLoader.load(List.of("compose.yaml"), Environment.of(Map.of()), files, Reading.STACKCTL);
 
         assertThat(stack(loaded, files)
                         .services()
@@ -290,7 +290,7 @@ class SpecificationKeysTest {
     }
 
     private static ComposeLoader.Loaded load(String lines, Reading reading) {
-        return ComposeLoader.load(List.of("compose.yaml"), Environment.empty(), files(lines), reading);
+        return ComposeLoader.load(List.of("compose.yaml"), Environment.of(Map.of()), files(lines), reading);
     }
 
     private static Files files(String lines) {

@@ -67,7 +67,7 @@ class RollbackOrderTest {
 
     private static ComposeFile load(String yaml, Reading reading) {
         var files = MemoryFiles.of(Map.of("stack.yml", yaml));
-        return ComposeLoader.load(List.of("stack.yml"), Environment.empty(), files, reading)
+        return ComposeLoader.load(List.of("stack.yml"), Environment.of(Map.of()), files, reading)
                 .file()
                 .orElseThrow();
     }

@@ -93,7 +93,7 @@ class ServiceValuesTest {
     private static Result convert(String setting, Reading reading) {
         var files = MemoryFiles.of(
                 Map.of("compose.yaml", "services: {app: {image: app, " + setting + "}, db: {image: db}}"));
-        var loaded = ComposeLoader.load(List.of("compose.yaml"), Environment.empty(), files, reading);
+        var loaded = ComposeLoader.load(List.of("compose.yaml"), Environment.of(Map.of()), files, reading);
         assertThat(loaded.diagnostics().errors()).isEmpty();
         var converted = StackConverter.convert("demo", loaded.file().orElseThrow(), files, reading);
         return new Result(

@@ -126,7 +126,7 @@ class StackConverterTest {
     private static StackConverter.Converted convert(String yaml) {
         MemoryFiles files = MemoryFiles.of(Map.of("compose.yaml", yaml, "key.txt", "hunter2"));
         ComposeLoader.Loaded loaded =
-                ComposeLoader.load(List.of("compose.yaml"), Environment.empty(), files, Reading.STACKCTL);
+                ComposeLoader.load(List.of("compose.yaml"), Environment.of(Map.of()), files, Reading.STACKCTL);
         assertThat(loaded.diagnostics().errors()).isEmpty();
         return StackConverter.convert("demo", loaded.file().orElseThrow(), files, Reading.STACKCTL);
     }

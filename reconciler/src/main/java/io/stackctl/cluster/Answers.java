@@ -39,10 +39,6 @@ public final class Answers {
         return byRequest.keys();
     }
 
-    public void forEach(BiConsumer<RequestId, Answered> action) {
-        byRequest.forEach(action);
-    }
-
     /** The requests grouped by the revision that executed them, oldest first. */
     public Iterable<List<RequestId>> oldestFirst() {
         return byRevision;

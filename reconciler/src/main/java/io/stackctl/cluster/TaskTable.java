@@ -50,11 +50,6 @@ public record TaskTable(
         return byService.values().flatMap(Table::values);
     }
 
-    /** Counts the tasks by iterating over all services. */
-    public int size() {
-        return byService.values().mapToInt(Table::size).sum();
-    }
-
     public TaskTable with(Task task) {
         var tasks = of(task.service());
         var old = tasks.get(task.id());

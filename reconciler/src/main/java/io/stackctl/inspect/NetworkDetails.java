@@ -15,10 +15,6 @@ public final class NetworkDetails {
 
     private NetworkDetails() {}
 
-    public static Fields of(Network network) {
-        return inspected(network, Optional.empty()).alone();
-    }
-
     /** Shows the gateway that containers on the given node use, unless the network's spec sets one. */
     public static Fields of(Network network, NodeId node) {
         return inspected(network, Optional.ofNullable(network.gateways().get(node)))

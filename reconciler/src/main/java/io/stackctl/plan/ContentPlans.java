@@ -54,14 +54,10 @@ public final class ContentPlans {
         return new Outcome.Accepted(id, name, List.of(change));
     }
 
-    /** {@code nameOrId} is the full ID, the name, or a unique ID prefix. */
-    public static Outcome remove(ClusterState state, ObjectKind kind, String nameOrId) {
-        return remove(state, kind, nameOrId, false);
-    }
-
     /**
-     * {@code stepwise} is true if Docker's CLI is removing a stack object by object. In that case, the revisions of a
-     * stack that has no services left do not block the removal.
+     * {@code nameOrId} is the full ID, the name, or a unique ID prefix. {@code stepwise} is true if Docker's CLI is
+     * removing a stack object by object. In that case, the revisions of a stack that has no services left do not block
+     * the removal.
      */
     public static Outcome remove(ClusterState state, ObjectKind kind, String nameOrId, boolean stepwise) {
         var found = find(state, kind, nameOrId);

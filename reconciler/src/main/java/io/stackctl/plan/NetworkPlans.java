@@ -78,14 +78,10 @@ public final class NetworkPlans {
                 false);
     }
 
-    /** The network is deleted once its last task has ended, but its name is free immediately. */
-    public static Outcome remove(ClusterState state, Network live) {
-        return remove(state, live, false);
-    }
-
     /**
-     * {@code stepwise} is true if Docker's CLI is removing a stack object by object. In that case, the revisions of a
-     * stack that has no services left do not block the removal.
+     * The network is deleted once its last task has ended, but its name is free immediately. {@code stepwise} is true
+     * if Docker's CLI is removing a stack object by object. In that case, the revisions of a stack that has no
+     * services left do not block the removal.
      */
     public static Outcome remove(ClusterState state, Network live, boolean stepwise) {
         if (live.stack().isEmpty() && live.name().equals(NetworkSpec.INGRESS)) {

@@ -106,7 +106,5 @@ public record SpecDiff(List<FieldChange> fields) {
                 && SecretMasking.shouldMask(field.get().name(), field.get().text());
     }
 
-    public boolean isEmpty() {
-        return fields.isEmpty();
-    }
+    
 }

@@ -27,13 +27,8 @@ public final class StackRollback {
 
     /**
      * {@code to} is the number of a retained revision, or empty for the last settled revision before the current
-     * revision.
+     * revision. If {@code allowPending} is set, the plan also accepts tasks that no known node can run.
      */
-    public static Planned plan(ClusterState state, String name, Optional<Long> to, PlanContext context) {
-        return plan(state, name, to, false, context);
-    }
-
-    /** If {@code allowPending} is set, the plan also accepts tasks that no known node can run. */
     public static Planned plan(
             ClusterState state, String name, Optional<Long> to, boolean allowPending, PlanContext context) {
         RollbackIntent intent = to.isPresent() ? new RollbackIntent.ToRevision(to.get()) : new RollbackIntent.Back();

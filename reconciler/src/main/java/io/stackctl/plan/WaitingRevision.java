@@ -45,19 +45,6 @@ public final class WaitingRevision {
                 new TreeSet<>());
     }
 
-    /**
-     * Returns the changes of {@link #plan}. There are none if the plan is refused, or if the stack's current revision
-     * is not waiting for pre-deploy commands.
-     */
-    public static List<Change> released(ClusterState state, Stack stack, Instant now, Birth rolloutStart) {
-        return Release.of(state, stack)
-                .filter(release -> release.revision().awaitsPreDeploy())
-                .map(release -> plan(release, now, rolloutStart) instanceof Planned.Accepted(var plan)
-                        ? plan.changes()
-                        : List.<Change>of())
-                .orElse(List.of());
-    }
-
     /** Updates every service, after the commands have succeeded. */
     public static Planned plan(Release release, Instant now, Birth rolloutStart) {
         var waiting = new WaitingRevision(release, true, now, rolloutStart);

@@ -1,5 +1,5 @@
 /**
- * Finds the problems that need an operator's attention, and decides which notifications a webhook gets. Not exported.
+ * Finds the problems that need an operator's attention, and decides which notifications a webhook gets.
  */
 @NullMarked
 package io.stackctl.problem;

@@ -16,12 +16,4 @@ public enum ReleaseState {
     SETTLED,
     /** The release failed, and there is no earlier one to restore. */
     FAILED;
-
-    /** Whether the outcome of the release is still undecided. */
-    public boolean open() {
-        return switch (this) {
-            case PREPARING, ROLLING, CANARY, PAUSED, ROLLING_BACK -> true;
-            case SETTLED, FAILED -> false;
-        };
-    }
 }

@@ -47,11 +47,6 @@ public record Demand(
         encrypted = List.copyOf(encrypted);
     }
 
-    /** The requirements of the spec's tasks, using the network drivers in the cluster state. */
-    public static Demand of(ServiceSpec spec, ClusterState state) {
-        return of(spec, state.networks().values().map(Network::spec).toList(), encrypted(state));
-    }
-
     /** The networks that are encrypted, or will be once they span nodes. */
     static List<Network> encrypted(ClusterState state) {
         return state.networks()
@@ -61,12 +56,10 @@ public record Demand(
                 .toList();
     }
 
-    /** The requirements of the spec's tasks, given these networks. */
-    public static Demand of(ServiceSpec spec, List<NetworkSpec> networks) {
-        return of(spec, networks, List.of());
-    }
-
-    /** {@code encrypted} lists the cluster's encrypted networks. */
+    /**
+     * The requirements of the spec's tasks, given these networks. {@code encrypted} lists the cluster's encrypted
+     * networks.
+     */
     static Demand of(ServiceSpec spec, List<NetworkSpec> networks, List<Network> encrypted) {
         return new Demand(
                 spec.resources().reservation(),

@@ -38,12 +38,10 @@ public final class StandbyOperations {
         return new Outcome.Accepted(edit(group.get().volumes(), standby -> standby.withAttempt(Optional.of(attempt))));
     }
 
-    /** Records that the target has the complete copy on its disk. */
-    public static Outcome recordCopy(ClusterState state, CopyJob job, String id, Instant now) {
-        return recordCopy(state, job, id, false, now);
-    }
-
-    /** {@code noWriters} is the source's confirmation that no container could write the volumes. */
+    /**
+     * Records that the target has the complete copy on its disk. {@code noWriters} is the source's confirmation that
+     * no container could write the volumes.
+     */
     public static Outcome recordCopy(ClusterState state, CopyJob job, String id, boolean noWriters, Instant now) {
         Optional<StandbyGroup> group = groupOf(state, job);
         if (group.isEmpty() || !group.get().volumes().stream().allMatch(volume -> isAttempting(volume, id))) {

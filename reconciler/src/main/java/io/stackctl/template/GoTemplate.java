@@ -38,14 +38,10 @@ public final class GoTemplate {
         return new GoTemplate(Parser.parse(text, functions.keySet()), functions);
     }
 
-    /** Returns the parse error if the text is not a valid config or secret template. */
-    public static Optional<TemplateException> mistakeInFile(String text) {
-        return mistakeInFile(text, Value.nothing());
-    }
-
     /**
-     * Also reports a field that the template always reads and {@code data} lacks. Map keys are not checked, because they
-     * depend on the service that uses the file.
+     * Returns the parse error if the text is not a valid config or secret template. Also reports a field that the
+     * template always reads and {@code data} lacks. Map keys are not checked, because they depend on the service that
+     * uses the file.
      */
     public static Optional<TemplateException> mistakeInFile(String text, Value data) {
         var functions = new LinkedHashMap<String, TemplateFunction>();

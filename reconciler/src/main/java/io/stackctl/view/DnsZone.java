@@ -61,12 +61,6 @@ public record DnsZone(SortedMap<String, List<Ipv4Address>> names, Table<Ipv4Addr
         return name + STACK_SEPARATOR + stack.toLowerCase(Locale.ROOT);
     }
 
-    /** Strips the stack, if any, from a name. */
-    public static String name(String scopedName) {
-        int end = scopedName.indexOf(STACK_SEPARATOR);
-        return end < 0 ? scopedName : scopedName.substring(0, end);
-    }
-
     /** The stack of a stack-scoped name. */
     public static Optional<String> stack(String scopedName) {
         int end = scopedName.indexOf(STACK_SEPARATOR);

@@ -60,11 +60,6 @@ public record PictureDelta(
         names = Immutable.sorted((Map<NetworkId, ZoneDelta>) names);
     }
 
-    /** Computes the delta for nodes that accept DNS zones and published ports only in full. */
-    public static PictureDelta between(NodePicture before, NodePicture after) {
-        return between(before, after, Comparisons.UNCACHED);
-    }
-
     /** {@code comparisons} is shared by all callers that send the same change to other nodes. */
     public static PictureDelta between(NodePicture before, NodePicture after, Comparisons comparisons) {
         return between(

@@ -92,14 +92,10 @@ public record Pictures(
     }
 
     /**
-     * Returns the desired node states after a transaction with these changes. Only the net result counts: a transaction
-     * may change a task and then remove it together with its spec.
+     * Returns the desired node states after a transaction with these changes. Only the net result counts: a
+     * transaction may change a task and then remove it together with its spec. {@code guard} can keep an exception for
+     * one service from affecting the others.
      */
-    public Pictures next(ClusterState after, List<Change> changes) {
-        return next(after, changes, ViewGuard.NONE);
-    }
-
-    /** Applies a transaction. {@code guard} can keep an exception for one service from affecting the others. */
     public Pictures next(ClusterState after, List<Change> changes, ViewGuard guard) {
         var changed = changedObjects(after, changes);
         var rerouted = changed.nodes().stream()

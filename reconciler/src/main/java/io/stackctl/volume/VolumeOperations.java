@@ -353,14 +353,10 @@ public final class VolumeOperations {
         return Optional.of("volume " + name + " is in use by " + String.join(", ", services) + "; " + remedy);
     }
 
-    /** Removes the node's copy from the volume's record, and deletes the record if that was the last copy. */
-    public static Outcome remove(ClusterState state, String name, NodeId node) {
-        return remove(state, name, node, false);
-    }
-
     /**
-     * {@code untracked}: other nodes may have copies that the cluster has not recorded, so the record is kept if it
-     * names the stack that owns the volume.
+     * Removes the node's copy from the volume's record, and deletes the record if that was the last copy. {@code
+     * untracked}: other nodes may have copies that the cluster has not recorded, so the record is kept if it names the
+     * stack that owns the volume.
      */
     public static Outcome remove(ClusterState state, String name, NodeId node, boolean untracked) {
         var reason = inUse(state, name, node);

@@ -126,21 +126,6 @@ public final class VolumeReasons {
         return new VolumeAdvice(state, volume, from).moveOrJoin(wanted);
     }
 
-    /** The remedy that suggests moving the volume. */
-    public static String move(String volume) {
-        return VolumeRemedies.ofOnlyCopy(volume).move();
-    }
-
-    /** The remedy for a volume whose node was removed from the cluster. */
-    public static String removed(String volume) {
-        return VolumeRemedies.ofOnlyCopy(volume).reclaimOrForget();
-    }
-
-    /** The remedy that suggests giving up the volume's data. */
-    public static String lost(String volume) {
-        return VolumeRemedies.ofOnlyCopy(volume).forget();
-    }
-
     /** The message for a task whose volumes are on different nodes. */
     public static String split(ClusterState state, List<LocalVolume> volumes) {
         return volumes.stream()

@@ -46,9 +46,7 @@ public final class VolumeScheduler {
 
         record Waiting(WaitReason waitReason) implements Decision {
 
-            public String reason() {
-                return waitReason.text();
-            }
+            
         }
     }
 

@@ -85,7 +85,7 @@ class ContentPlansTest {
     }
 
     private ContentPlans.Outcome remove(String nameOrId) {
-        return ContentPlans.remove(deploys.state(), ObjectKind.SECRET, nameOrId);
+        return ContentPlans.remove(deploys.state(), ObjectKind.SECRET, nameOrId, false);
     }
 
     private ContentPlans.Outcome.Accepted accepted(ContentPlans.Outcome outcome) {

@@ -155,7 +155,7 @@ class DataLossesTest {
         running(stack(service("db", DATA)), "data");
         running(stack(service("db", volume("pgdata", "/data"))), "pgdata");
 
-        assertThat(StackRollback.plan(deploys.state(), "demo", Optional.empty(), deploys.context()))
+        assertThat(StackRollback.plan(deploys.state(), "demo", Optional.empty(), false, deploys.context()))
                 .isInstanceOfSatisfying(
                         Planned.Accepted.class,
                         accepted -> assertThat(accepted.plan().dataLoss())

@@ -45,7 +45,7 @@ class NetworkLifetimeTest {
     }
 
     private Planned rollback(Optional<Long> to) {
-        return StackRollback.plan(deploys.state(), "demo", to, deploys.context());
+        return StackRollback.plan(deploys.state(), "demo", to, false, deploys.context());
     }
 
     private Network attachContainer(Node.State nodeState) {
@@ -119,7 +119,7 @@ class NetworkLifetimeTest {
         deploys.change(new Change.PutNetwork(NetworkPlans.newNetwork(BACK, Optional.empty(), deploys.context())));
         var network = attachContainer(Node.State.READY);
 
-        var refused = (NetworkPlans.Outcome.Refused) NetworkPlans.remove(deploys.state(), network);
+        var refused = (NetworkPlans.Outcome.Refused) NetworkPlans.remove(deploys.state(), network, false);
 
         assertThat(refused.why().message()).contains(CONTAINER);
     }

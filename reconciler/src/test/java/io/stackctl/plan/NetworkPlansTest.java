@@ -149,7 +149,7 @@ class NetworkPlansTest {
     @Test
     void aSubnetIsFreeAgainOnceItsNetworkIsBeingRemoved() {
         var front = made(network("front", "10.70.0.0/24", "", ""));
-        deploys.apply(((NetworkPlans.Outcome.Accepted) NetworkPlans.remove(deploys.state(), front)).changes());
+        deploys.apply(((NetworkPlans.Outcome.Accepted) NetworkPlans.remove(deploys.state(), front, false)).changes());
 
         assertThat(made(network("front", "10.70.0.0/24", "", "")).id()).isNotEqualTo(front.id());
     }
@@ -174,12 +174,12 @@ class NetworkPlansTest {
         deploys.deploy(Specs.stack("demo", Specs.service("demo_web", "front")));
         deploys.settle();
 
-        assertThat(why(NetworkPlans.remove(deploys.state(), front)))
+        assertThat(why(NetworkPlans.remove(deploys.state(), front, false)))
                 .isEqualTo("network 'front' is in use by the following service: demo_web");
         deploys.apply(
                 ((StackRemoval.Outcome.Removing) StackRemoval.plan(deploys.state(), "demo", Deploys.NOW)).changes());
         assertThat(Owners.network(deploys.state(), "front").map(Network::id)).isEqualTo(Optional.of(front.id()));
-        assertThat(NetworkPlans.remove(deploys.state(), front)).isInstanceOf(NetworkPlans.Outcome.Accepted.class);
+        assertThat(NetworkPlans.remove(deploys.state(), front, false)).isInstanceOf(NetworkPlans.Outcome.Accepted.class);
     }
 
     @Test

@@ -75,7 +75,7 @@ class ServiceLoginsTest {
         // The service is removed together with its last task.
         deploys.apply(List.of(new Change.RemoveService(old.id())));
 
-        var back = StackRollback.plan(deploys.state(), "demo", Optional.of(1L), deploys.context());
+        var back = StackRollback.plan(deploys.state(), "demo", Optional.of(1L), false, deploys.context());
         deploys.apply(((Planned.Accepted) back).plan().changes());
 
         assertThat(web().id()).isNotEqualTo(old.id());

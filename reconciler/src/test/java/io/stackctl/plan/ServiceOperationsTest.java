@@ -97,7 +97,7 @@ class ServiceOperationsTest {
         deploys.deploy(Specs.stack("demo", web("app:2", 4)));
         deploys.settle();
         operate(Operation.STOP);
-        var back = StackRollback.plan(deploys.state(), "demo", Optional.of(2L), deploys.context());
+        var back = StackRollback.plan(deploys.state(), "demo", Optional.of(2L), false, deploys.context());
         deploys.apply(((Planned.Accepted) back).plan().changes());
         assertThat(web().stopped()).isFalse();
     }

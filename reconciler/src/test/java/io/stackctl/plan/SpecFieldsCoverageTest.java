@@ -37,7 +37,7 @@ class SpecFieldsCoverageTest {
             var diff = SpecDiff.between(base, other);
             if (variant.path().startsWith(".submitted.")) {
                 // How a client spelled the spec is not a change.
-                assertThat(diff.isEmpty() && other.keepsTasksOf(base))
+                assertThat(diff.fields().isEmpty() && other.keepsTasksOf(base))
                         .as(variant.path())
                         .isTrue();
                 continue;
@@ -48,7 +48,7 @@ class SpecFieldsCoverageTest {
                     !ServiceFields.of(base).all().equals(ServiceFields.of(other).all());
             // The diff follows the spec's verdict, which would hide a setting that the spec forgets to compare.
             boolean declared = !replacingFields(base).equals(replacingFields(other));
-            if (!described || (declared && !replaces) || diff.isEmpty() || replaces == other.keepsTasksOf(base)) {
+            if (!described || (declared && !replaces) || diff.fields().isEmpty() || replaces == other.keepsTasksOf(base)) {
                 silent.add(variant.path() + " " + diff);
             }
         }

@@ -21,7 +21,7 @@ class StackRollbackTest {
     }
 
     private Planned rollback(Optional<Long> to) {
-        return StackRollback.plan(deploys.state(), "demo", to, deploys.context());
+        return StackRollback.plan(deploys.state(), "demo", to, false, deploys.context());
     }
 
     @Test

@@ -180,7 +180,7 @@ class StepwiseDeployTest {
         join(update("demo_web", deploys.state().spec(service("demo_web")).withForceUpdate(1)));
         var context = new PlanContext(
                 Deploys.NOW, deploys.context().ids(), "alice", StepwiseDeploy.MESSAGE, Optional.empty());
-        var rollback = (Planned.Accepted) StackRollback.plan(deploys.state(), "demo", Optional.of(1L), context);
+        var rollback = (Planned.Accepted) StackRollback.plan(deploys.state(), "demo", Optional.of(1L), false, context);
         deploys.apply(rollback.plan().changes());
 
         create("demo_worker");

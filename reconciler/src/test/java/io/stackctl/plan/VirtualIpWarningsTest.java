@@ -63,7 +63,7 @@ class VirtualIpWarningsTest {
     }
 
     private List<String> rollbackWarnings() {
-        var planned = StackRollback.plan(cluster.state(), "demo", Optional.of(1L), cluster.context());
+        var planned = StackRollback.plan(cluster.state(), "demo", Optional.of(1L), false, cluster.context());
         return ((Planned.Accepted) planned).plan().warnings();
     }
 

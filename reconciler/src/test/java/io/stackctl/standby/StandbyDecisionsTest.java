@@ -130,7 +130,7 @@ class StandbyDecisionsTest {
         Instant later = START.plusSeconds(60);
         var job = StandbyWork.dueCopies(state, later).getFirst();
         accept(StandbyOperations.beginCopy(state, job, "next", later));
-        accept(StandbyOperations.recordCopy(state, job, "next", later));
+        accept(StandbyOperations.recordCopy(state, job, "next", false, later));
         assertThat(StandbyWork.dueSwitchovers(state, later)).isEmpty();
         assertThat(standbyProblems()).singleElement().asString().endsWith("no image");
         ClusterState drained = state;

@@ -115,7 +115,7 @@ class ServiceAddressesTest {
     void aTaskThatComesOrGoesIsReportedAlone() {
         var next = follow(new Change.PutTask(task("web", 3, "n2", "10.9.0.13", IN)));
         var delta =
-                PictureDelta.between(start.picture(NODE), next.picture(NODE)).services();
+                PictureDelta.between(start.picture(NODE), next.picture(NODE), Comparisons.UNCACHED).services();
         assertThat(delta.removed()).isEmpty();
         assertThat(delta.changed().get(BACK))
                 .isEqualTo(Map.of(
@@ -168,9 +168,7 @@ class ServiceAddressesTest {
                 .doesNotContainKey("thief");
         assertThat(reached(joined).get(address("10.9.0.241"))).contains("192.0.2.1");
 
-        var left = joined.next(
-                joined.state().with(new Change.PutNode(node)).restoredAs(new Revision(2), Instant.EPOCH),
-                List.of(new Change.PutNode(node)));
+        var left = joined.next(joined.state().with(new Change.PutNode(node)).restoredAs(new Revision(2), Instant.EPOCH), List.of(new Change.PutNode(node)), ViewGuard.NONE);
         assertThat(names(left)).doesNotContainKey("debug");
         assertThat(reached(left).get(address("10.9.0.241"))).isEmpty();
     }
@@ -198,7 +196,7 @@ class ServiceAddressesTest {
                 new Change.PutNetwork(network()),
                 new Change.PutTask(task("web", 2, "n1", "10.9.0.2", IN)));
         var after = joined.state().with(changes).restoredAs(new Revision(2), Instant.EPOCH);
-        var left = joined.next(after, changes);
+        var left = joined.next(after, changes, ViewGuard.NONE);
         assertThat(left.picture(NODE)).isEqualTo(Pictures.of(after).picture(NODE));
         assertThat(reached(left).contains(address("10.9.0.2"))).isTrue();
     }
@@ -208,11 +206,11 @@ class ServiceAddressesTest {
      */
     private Pictures follow(Change... changes) {
         var after = start.state().with(List.of(changes)).restoredAs(new Revision(1), Instant.EPOCH);
-        var next = start.next(after, List.of(changes));
+        var next = start.next(after, List.of(changes), ViewGuard.NONE);
         var again = Pictures.of(after).picture(NODE);
         var before = start.picture(NODE);
         assertThat(next.picture(NODE)).isEqualTo(again);
-        assertThat(PictureDelta.between(before, again).appliedTo(before, new Revision(1)))
+        assertThat(PictureDelta.between(before, again, Comparisons.UNCACHED).appliedTo(before, new Revision(1)))
                 .isEqualTo(again);
         assertThat(PictureDelta.inDetail(before, again).appliedTo(before, new Revision(1)))
                 .isEqualTo(again);

@@ -25,10 +25,6 @@ final class UsageErrors {
 
     private UsageErrors() {}
 
-    static String text(ParameterException error) {
-        return text(error, Optional.empty());
-    }
-
     /** {@code advice} says what to write instead, and replaces the guess at a misspelling. */
     static String text(ParameterException error, Optional<String> advice) {
         CommandLine commandLine = error.getCommandLine();

@@ -84,7 +84,7 @@ final class ArgumentCheck {
             if (partial && missing.getCommandLine().getUnmatchedArguments().isEmpty()) {
                 return;
             }
-            throw new IllegalArgumentException(UsageErrors.text(missing), missing);
+            throw new IllegalArgumentException(UsageErrors.text(missing, Optional.empty()), missing);
         }
         CommandLine line = parsed.asCommandLineList().getLast();
         CommandSpec command = line.getCommandSpec();

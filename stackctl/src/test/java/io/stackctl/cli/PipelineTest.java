@@ -1,5 +1,6 @@
 package io.stackctl.cli;
 
+import io.stackctl.cluster.reason.RolloutCause;
 import static io.stackctl.cli.Samples.service;
 import static io.stackctl.cli.Samples.serving;
 import static io.stackctl.cli.Samples.status;
@@ -65,7 +66,7 @@ class PipelineTest {
                 api,
                 service("web")
                         .task(serving(1))
-                        .progress(new Progress.RolledBack(LegacyText.rolloutCause(CAUSE), Samples.START))
+                        .progress(new Progress.RolledBack(new RolloutCause.TaskFailed(RolloutCause.TaskFailed.Action.ROLL_BACK_UPDATE, "web-2-100"), Samples.START))
                         .build()));
     }
 
@@ -128,7 +129,7 @@ class PipelineTest {
                 StackPhase.ROLLED_BACK,
                 service("web")
                         .task(serving(1))
-                        .progress(new Progress.RolledBack(LegacyText.rolloutCause(CAUSE), Samples.START))
+                        .progress(new Progress.RolledBack(new RolloutCause.TaskFailed(RolloutCause.TaskFailed.Action.ROLL_BACK_UPDATE, "web-2-100"), Samples.START))
                         .build()));
     }
 
@@ -190,7 +191,7 @@ class PipelineTest {
                 StackPhase.ROLLED_BACK,
                 service("web")
                         .task(serving(1))
-                        .progress(new Progress.RolledBack(LegacyText.rolloutCause(CAUSE), Samples.START))
+                        .progress(new Progress.RolledBack(new RolloutCause.TaskFailed(RolloutCause.TaskFailed.Action.ROLL_BACK_UPDATE, "web-2-100"), Samples.START))
                         .build()));
 
         var run = CommandRun.inWorkflow(cluster, "deploy", "-c", file.toString(), "demo");

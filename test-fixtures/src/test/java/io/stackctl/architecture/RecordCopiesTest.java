@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * A record keeps its released constructors, so a builder that lacks a new component still compiles, and would reset that
+ * If a record has a shorter constructor, a builder that lacks a new component still compiles, and would reset that
  * component in every copy.
  */
 @Tag("slow")

@@ -94,7 +94,7 @@ class SpecFieldCoverageTest {
                         "ServiceSpec.submitted");
     }
 
-    /** A released constructor still compiles after its record has grown, and resets the new component. */
+    /** A shorter constructor still compiles after its record has grown, and resets the new component. */
     @Test
     void specsAreRebuiltOnlyWithTheirFullConstructors() {
         var shortened = RECORDS.stream()

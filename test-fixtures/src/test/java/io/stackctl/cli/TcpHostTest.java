@@ -1,5 +1,6 @@
 package io.stackctl.cli;
 
+import io.stackctl.node.trust.Subject;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.ManagedChannel;
@@ -117,7 +118,7 @@ class TcpHostTest {
 
     private NodeCredentials credentials(Node.Role role) throws Exception {
         var request = SigningRequest.create();
-        var chain = authority.issue(request.encoded(), MANAGER, role, CLUSTER, Trust.CERTIFICATE_LIFE, Instant.now());
+        var chain = authority.issue(request.encoded(), new Subject(MANAGER, role, CLUSTER), Trust.CERTIFICATE_LIFE, Instant.now());
         return NodeCredentials.of(request.withCertificate(chain), trust.root());
     }
 
@@ -418,8 +419,7 @@ class TcpHostTest {
         }
         var unknown = Authority.create(Instant.now());
         var request = SigningRequest.create();
-        var chain = unknown.issue(
-                request.encoded(), MANAGER, Node.Role.MANAGER, new ClusterId("other"), LIMIT, Instant.now());
+        var chain = unknown.issue(request.encoded(), new Subject(MANAGER, Node.Role.MANAGER, new ClusterId("other")), LIMIT, Instant.now());
         var foreign = unknown.trust(Trust.CERTIFICATE_LIFE).root();
         try (var theirs = open(NodeCredentials.of(request.withCertificate(chain), foreign))) {
             good("context update prod --host tcp://127.0.0.1:" + theirs.port());
@@ -481,7 +481,6 @@ class TcpHostTest {
 
     private static NodeCertificate issued(Authority by) throws Exception {
         var request = SigningRequest.create();
-        return request.withCertificate(by.issue(
-                request.encoded(), MANAGER, Node.Role.MANAGER, CLUSTER, Trust.CERTIFICATE_LIFE, Instant.now()));
+        return request.withCertificate(by.issue(request.encoded(), new Subject(MANAGER, Node.Role.MANAGER, CLUSTER), Trust.CERTIFICATE_LIFE, Instant.now()));
     }
 }

@@ -39,8 +39,8 @@ class ExportTest {
                 continue;
             }
             var files = CaseFiles.of(Map.of(FILE, exported.file()));
-            var after = stack(List.of(FILE), Environment.empty(), files);
-            var peer = ComposeLoader.load(List.of(FILE), Environment.empty(), files, Reading.DOCKER_STACK);
+            var after = stack(List.of(FILE), Environment.of(Map.of()), files);
+            var peer = ComposeLoader.load(List.of(FILE), Environment.of(Map.of()), files, Reading.DOCKER_STACK);
             if (after.isEmpty() || !same(before.get(), after.get())) {
                 failing.add(one.id() + ": " + difference(before.get(), after, files));
             } else if (peer.diagnostics().hasErrors()) {
@@ -78,7 +78,7 @@ class ExportTest {
 
     private static String difference(StackSpec before, Optional<StackSpec> after, CaseFiles files) {
         if (after.isEmpty()) {
-            var loaded = ComposeLoader.load(List.of(FILE), Environment.empty(), files, Reading.STACKCTL);
+            var loaded = ComposeLoader.load(List.of(FILE), Environment.of(Map.of()), files, Reading.STACKCTL);
             return "refused: " + loaded.diagnostics().errors().getFirst().message();
         }
         for (var service : before.services()) {

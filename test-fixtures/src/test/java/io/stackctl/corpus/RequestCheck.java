@@ -43,7 +43,7 @@ final class RequestCheck {
                 "",
                 expected.get(),
                 JsonMapper.shared()
-                        .readTree(EngineRequests.print(converted, loaded.file().get())),
+                        .readTree(EngineRequests.print(converted, loaded.file().get(), Reading.DOCKER_STACK)),
                 differences);
         return differences.isEmpty()
                 ? new Verdict.Equal()

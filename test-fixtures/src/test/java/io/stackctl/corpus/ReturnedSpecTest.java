@@ -152,7 +152,7 @@ class ReturnedSpecTest {
 
     @Test
     void aServiceWithAllThatThereIsComesBackAsItWas() throws Exception {
-        var services = services(List.of("shop.yml"), Environment.empty(), CaseFiles.of(Map.of("shop.yml", FILE)));
+        var services = services(List.of("shop.yml"), Environment.of(Map.of()), CaseFiles.of(Map.of("shop.yml", FILE)));
         assertThat(services).hasSize(3);
         for (var service : services) {
             for (var defaults : DefaultValues.values()) {

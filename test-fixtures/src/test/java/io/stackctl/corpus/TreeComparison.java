@@ -35,7 +35,7 @@ final class TreeComparison {
                 && expected.items().size() == actual.items().size()) {
             for (int i = 0; i < expected.items().size(); i++) {
                 left.push(new Pair(
-                        pair.path().child(i),
+                        pair.path().child(Integer.toString(i)),
                         expected.items().get(i),
                         actual.items().get(i)));
             }

@@ -1,5 +1,6 @@
 package io.stackctl.node;
 
+import io.stackctl.node.trust.Subject;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -343,7 +344,7 @@ class RpcAuthorizationTest {
     private NodeCredentials credentials(Authority by, NodeId node, Node.Role role, ClusterId cluster, Duration life)
             throws Exception {
         var request = SigningRequest.create();
-        var chain = by.issue(request.encoded(), node, role, cluster, life, Instant.now());
+        var chain = by.issue(request.encoded(), new Subject(node, role, cluster), life, Instant.now());
         return NodeCredentials.of(request.withCertificate(chain), trust.root());
     }
 

@@ -87,19 +87,6 @@ public final class Agent implements AutoCloseable {
      */
     public record Settings(Owner owner, int incarnation, int maxLogFormat, String address) {}
 
-    /** Creates an agent for a node without an overlay data path. */
-    public Agent(
-            Settings settings,
-            ManagerLink link,
-            Worker worker,
-            Reporter reporter,
-            ContainerRuntime runtime,
-            DataPlane plane,
-            LocalState disk,
-            AgentFeatures.Factory featureFactory) {
-        this(settings, link, worker, reporter, runtime, plane, Optional::empty, disk, featureFactory);
-    }
-
     /**
      * {@code worker} must report to {@code reporter}. The agent does not close its arguments.
      *

@@ -119,10 +119,6 @@ public final class RaftStore implements Store {
         this.fatal = fatal;
     }
 
-    RaftStore(Settings settings, FatalExit fatal) {
-        this(settings, Optional.empty(), fatal);
-    }
-
     /** Returns the store of the manager that creates, or created, the cluster. */
     public static RaftStore forNewCluster(
             Path directory, DataKeys keys, Peer self, PeerChannels channels, FatalExit fatal) {

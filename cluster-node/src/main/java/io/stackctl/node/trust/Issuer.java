@@ -17,10 +17,4 @@ public interface Issuer {
      * @throws TrustException if the request cannot be signed
      */
     String issue(byte[] request, CertificateHolder holder, Duration validity, Instant now) throws TrustException;
-
-    /** Issues a node certificate. */
-    default String issue(byte[] request, NodeId node, Node.Role role, ClusterId cluster, Duration validity, Instant now)
-            throws TrustException {
-        return issue(request, new Subject(node, role, cluster), validity, now);
-    }
 }

@@ -342,10 +342,6 @@ public final class ControlPlane implements AutoCloseable {
         return peers.leader().isPresent();
     }
 
-    public boolean isLeader() {
-        return loop.isLeader();
-    }
-
     public void stepDownForShutdown() throws InterruptedException {
         voters.stepDownForShutdown(publisher.state());
     }

@@ -1,5 +1,6 @@
 package io.stackctl.node.agent;
 
+import java.util.Optional;
 import io.stackctl.fixtures.node.FakeRuntime;
 import io.stackctl.node.agent.link.ManagerLink;
 import io.stackctl.node.docker.Owner;
@@ -15,15 +16,7 @@ public final class AgentFixture implements AutoCloseable {
 
     public AgentFixture(Owner owner, Path directory, ManagerLink link, String address) throws IOException {
         bench = new WorkerFixture(directory.resolve("secrets"), owner);
-        agent = new Agent(
-                new Agent.Settings(owner, 1, 1, address),
-                link,
-                bench.worker,
-                bench.reporter,
-                bench.engine,
-                _ -> {},
-                new LocalState(directory.resolve("agent/picture")),
-                new AgentWiring(DirectTransfers.none()));
+        agent = new Agent(new Agent.Settings(owner, 1, 1, address), link, bench.worker, bench.reporter, bench.engine, _ -> {}, Optional::empty, new LocalState(directory.resolve("agent/picture")), new AgentWiring(DirectTransfers.none()));
         agent.start();
     }
 

@@ -1,5 +1,6 @@
 package io.stackctl.node.agent;
 
+import io.stackctl.view.Comparisons;
 import static io.stackctl.fixtures.AssignmentBuilder.task;
 import static io.stackctl.node.agent.WorkerFixture.LIMIT;
 import static io.stackctl.node.agent.WorkerFixture.nodeState;
@@ -65,15 +66,7 @@ class AgentTest {
     }
 
     private Agent newAgent() {
-        return new Agent(
-                new Agent.Settings(WorkerFixture.OWNER, 1, 1, ""),
-                manager,
-                bench.worker,
-                bench.reporter,
-                bench.engine,
-                this::serve,
-                new LocalState(directory.resolve("agent/picture")),
-                new AgentWiring(DirectTransfers.none()));
+        return new Agent(new Agent.Settings(WorkerFixture.OWNER, 1, 1, ""), manager, bench.worker, bench.reporter, bench.engine, this::serve, Optional::empty, new LocalState(directory.resolve("agent/picture")), new AgentWiring(DirectTransfers.none()));
     }
 
     private void serve(NodePicture nodeState) throws IOException {
@@ -132,7 +125,7 @@ class AgentTest {
         manager.endSession();
         assertThat(hello(2).getResumePoint()).isEqualTo(point);
         var second = nodeState(2).with(task("t1")).with(task("t2")).build();
-        manager.send(DesiredNodeStateCodec.toMessage(PictureDelta.between(first, second))
+        manager.send(DesiredNodeStateCodec.toMessage(PictureDelta.between(first, second, Comparisons.UNCACHED))
                 .setRevision(2)
                 .setResumed(true));
 
@@ -148,8 +141,7 @@ class AgentTest {
     void resumedAssignmentsAreRefusedByAnAgentThatOfferedNoPoint() throws IOException {
         agent.start();
         hello(1);
-        var delta = PictureDelta.between(
-                nodeState(1).build(), nodeState(2).with(task("t1")).build());
+        var delta = PictureDelta.between(nodeState(1).build(), nodeState(2).with(task("t1")).build(), Comparisons.UNCACHED);
 
         manager.send(DesiredNodeStateCodec.toMessage(delta).setRevision(2).setResumed(true));
 

@@ -1,5 +1,6 @@
 package io.stackctl.node.agent;
 
+import io.stackctl.view.Comparisons;
 import io.stackctl.node.agent.link.ManagerLink;
 import io.stackctl.node.agent.link.ManagerLink.CommandStream;
 import io.stackctl.node.agent.link.ManagerLink.LinkBroken;
@@ -61,7 +62,7 @@ final class FakeManager implements ManagerLink {
     }
 
     void send(NodePicture before, NodePicture after) {
-        send(DesiredNodeStateCodec.toMessage(PictureDelta.between(before, after))
+        send(DesiredNodeStateCodec.toMessage(PictureDelta.between(before, after, Comparisons.UNCACHED))
                 .setRevision(after.revision().value()));
     }
 

@@ -1,5 +1,6 @@
 package io.stackctl.node.agent;
 
+import io.stackctl.view.ViewGuard;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -51,8 +52,7 @@ class LocalStateTest {
                     new Change.PutTask(cluster.task(service, 0, attempt + 1, IN)),
                     new Change.RemoveTask(cluster.task(service, 0, attempt, IN).key()));
             var state = nodeStates.state();
-            nodeStates = nodeStates.next(
-                    state.with(change).restoredAs(state.revision().next(), Instant.EPOCH), change);
+            nodeStates = nodeStates.next(state.with(change).restoredAs(state.revision().next(), Instant.EPOCH), change, ViewGuard.NONE);
             all.add(kept(nodeStates.picture(NODE)));
         }
         return all;

@@ -1,5 +1,6 @@
 package io.stackctl.node.dataplane;
 
+import io.stackctl.view.ViewGuard;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.Change;
@@ -35,7 +36,7 @@ class ChangeCostTest {
                 new Change.RemoveTask(cluster.task(services - 1, 3, 0, IN).key()));
         var state = nodeStates.state();
         var after = nodeStates
-                .next(state.with(changes).restoredAs(state.revision().next(), Instant.EPOCH), changes)
+                .next(state.with(changes).restoredAs(state.revision().next(), Instant.EPOCH), changes, ViewGuard.NONE)
                 .picture(LargeCluster.nodeId(0));
         var clients = NodeClients.NONE.next(before);
         return AllocatedBytes.of(() -> follow(after, clients));

@@ -42,7 +42,7 @@ final class NodeNetworkTest {
             new Tunnels(new NodeId("n1"), ""),
             Firewall.none(),
             new ClientPathFile(Path.of("not-asked")),
-            new DnsServer(loops, DnsSettings.standard(Path.of("/etc/resolv.conf"))),
+            new DnsServer(loops, DnsSettings.standard(Path.of("/etc/resolv.conf")), List::of),
             ports,
             _ -> Optional.empty(),
             Executors.newSingleThreadScheduledExecutor(Thread.ofVirtual().factory()));

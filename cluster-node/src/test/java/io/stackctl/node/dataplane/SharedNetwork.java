@@ -1,5 +1,6 @@
 package io.stackctl.node.dataplane;
 
+import io.stackctl.view.ViewGuard;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.Attempts;
@@ -150,7 +151,7 @@ final class SharedNetwork {
 
     void commit(Change... changes) {
         var state = nodeStates.state().with(List.of(changes));
-        nodeStates = nodeStates.next(state, List.of(changes));
+        nodeStates = nodeStates.next(state, List.of(changes), ViewGuard.NONE);
         nodeState = nodeStates.picture(LargeCluster.nodeId(0));
         assertThat(nodeState)
                 .as("updated incrementally")

@@ -1,5 +1,6 @@
 package io.stackctl.node.store;
 
+import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.ClusterState;
@@ -38,9 +39,7 @@ class DamageTest {
     }
 
     private RaftStore store(Path raft, Recorder recorder, SnapshotRule rule) {
-        return new RaftStore(
-                new RaftStore.Settings(raft, self(), List.of(self()), PeerChannels.NONE, rule, RaftStore.Sync.ALL),
-                recorder);
+        return new RaftStore(new RaftStore.Settings(raft, self(), List.of(self()), PeerChannels.NONE, rule, RaftStore.Sync.ALL), Optional.empty(), recorder);
     }
 
     private ClusterState write(Path raft, int count, SnapshotRule rule) throws Exception {

@@ -1,5 +1,6 @@
 package io.stackctl.node.store;
 
+import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.ClusterState;
@@ -21,15 +22,13 @@ class FullDiskTest {
     private Path directory;
 
     private RaftStore store(Path disk, Recorder recorder) {
-        return new RaftStore(
-                new RaftStore.Settings(
+        return new RaftStore(new RaftStore.Settings(
                         disk.resolve("raft"),
                         self,
                         List.of(self),
                         PeerChannels.NONE,
                         SnapshotRule.DEFAULT,
-                        RaftStore.Sync.ALL),
-                recorder);
+                        RaftStore.Sync.ALL), Optional.empty(), recorder);
     }
 
     @Test

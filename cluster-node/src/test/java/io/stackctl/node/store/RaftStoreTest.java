@@ -1,5 +1,6 @@
 package io.stackctl.node.store;
 
+import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -35,7 +36,7 @@ class RaftStoreTest {
     private RaftStore store(Peer peer, Recorder fatal, SnapshotRule rule) {
         var settings = new RaftStore.Settings(
                 directory.resolve("raft"), peer, List.of(peer), PeerChannels.NONE, rule, RaftStore.Sync.ALL);
-        return new RaftStore(settings, fatal);
+        return new RaftStore(settings, Optional.empty(), fatal);
     }
 
     private RaftStore store() {
@@ -71,7 +72,7 @@ class RaftStoreTest {
         var settings = new RaftStore.Settings(
                 directory.resolve("raft"), self, founders, PeerChannels.NONE, SnapshotRule.DEFAULT, RaftStore.Sync.ALL);
         for (int start = 0; start < 2; start++) {
-            try (var store = new RaftStore(settings, recorder)) {
+            try (var store = new RaftStore(settings, Optional.empty(), recorder)) {
                 store.start(recorder);
             }
         }

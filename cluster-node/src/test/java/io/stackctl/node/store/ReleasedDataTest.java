@@ -1,5 +1,6 @@
 package io.stackctl.node.store;
 
+import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.ClusterState;
@@ -72,7 +73,7 @@ class ReleasedDataTest {
                 SnapshotRule.DEFAULT,
                 RaftStore.Sync.ALL);
         var recorder = new Recorder();
-        try (var store = new RaftStore(settings, recorder)) {
+        try (var store = new RaftStore(settings, Optional.empty(), recorder)) {
             store.start(recorder);
             recorder.awaitEnd();
             assertThat(recorder.fatal).isEmpty();

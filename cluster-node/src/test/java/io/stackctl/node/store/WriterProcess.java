@@ -1,5 +1,6 @@
 package io.stackctl.node.store;
 
+import java.util.Optional;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.node.store.transport.PeerChannels;
 import java.io.PrintStream;
@@ -30,8 +31,7 @@ final class WriterProcess {
             output.println("fatal " + cause.getMessage());
             Runtime.getRuntime().halt(3);
         };
-        var store = new RaftStore(
-                new RaftStore.Settings(directory, self, List.of(self), PeerChannels.NONE, rule, sync), fatal);
+        var store = new RaftStore(new RaftStore.Settings(directory, self, List.of(self), PeerChannels.NONE, rule, sync), Optional.empty(), fatal);
         try {
             store.start(recorder);
         } catch (StoreException refused) {

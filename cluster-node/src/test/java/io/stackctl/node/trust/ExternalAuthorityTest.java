@@ -50,8 +50,7 @@ class ExternalAuthorityTest {
         // Node IDs become subject alternative names, so a node certificate from the same root works as the server's
         // certificate.
         var request = SigningRequest.create();
-        var own = request.withCertificate(root.issue(
-                request.encoded(), new NodeId(HOST), Node.Role.MANAGER, CLUSTER, Trust.CERTIFICATE_LIFE, now));
+        var own = request.withCertificate(root.issue(request.encoded(), new Subject(new NodeId(HOST), Node.Role.MANAGER, CLUSTER), Trust.CERTIFICATE_LIFE, now));
         var tls = SSLContext.getInstance("TLS");
         tls.init(new KeyManager[] {new NodeKeys(own)}, null, null);
         server = HttpsServer.create(new InetSocketAddress(InetAddress.getByName(HOST), 0), 0);
@@ -85,7 +84,7 @@ class ExternalAuthorityTest {
     }
 
     private String honest(byte[] request) throws TrustException {
-        return root.issue(request, NODE, Node.Role.MANAGER, CLUSTER, Trust.CERTIFICATE_LIFE, now);
+        return root.issue(request, new Subject(NODE, Node.Role.MANAGER, CLUSTER), Trust.CERTIFICATE_LIFE, now);
     }
 
     private ExternalAuthority authority(String... urls) throws TrustException {
@@ -94,7 +93,7 @@ class ExternalAuthorityTest {
     }
 
     private String issue(ExternalAuthority by, SigningRequest request) throws TrustException {
-        return by.issue(request.encoded(), NODE, Node.Role.MANAGER, CLUSTER, Trust.CERTIFICATE_LIFE, now);
+        return by.issue(request.encoded(), new Subject(NODE, Node.Role.MANAGER, CLUSTER), Trust.CERTIFICATE_LIFE, now);
     }
 
     @Test
@@ -138,10 +137,9 @@ class ExternalAuthorityTest {
         var unknown = Authority.create(now);
         var wrong = Map.<String, Answering>of(
                 "does not match the request",
-                requested -> root.issue(
-                        requested, new NodeId("other"), Node.Role.MANAGER, CLUSTER, Trust.CERTIFICATE_LIFE, now),
+                requested -> root.issue(requested, new Subject(new NodeId("other"), Node.Role.MANAGER, CLUSTER), Trust.CERTIFICATE_LIFE, now),
                 "does not chain to the swarm's root",
-                requested -> unknown.issue(requested, NODE, Node.Role.MANAGER, CLUSTER, Trust.CERTIFICATE_LIFE, now),
+                requested -> unknown.issue(requested, new Subject(NODE, Node.Role.MANAGER, CLUSTER), Trust.CERTIFICATE_LIFE, now),
                 "not today",
                 _ -> {
                     throw new TrustException("not today");
@@ -191,7 +189,7 @@ class ExternalAuthorityTest {
         var request = SigningRequest.create();
         var chain = Authority.of(begun)
                 .orElseThrow()
-                .issue(request.encoded(), NODE, Node.Role.WORKER, CLUSTER, Trust.CERTIFICATE_LIFE, now);
+                .issue(request.encoded(), new Subject(NODE, Node.Role.WORKER, CLUSTER), Trust.CERTIFICATE_LIFE, now);
         assertThat(request.withCertificate(chain).chainsTo(root.root())).isTrue();
         assertThat(request.withCertificate(chain).chainsTo(next.root())).isTrue();
     }

@@ -403,7 +403,7 @@ class NodePortTest {
     private NodeCredentials credentials(Authority by, NodeId node, Node.Role role, ClusterId cluster, Duration life)
             throws TrustException {
         var request = SigningRequest.create();
-        var chain = by.issue(request.encoded(), node, role, cluster, life, now);
+        var chain = by.issue(request.encoded(), new Subject(node, role, cluster), life, now);
         return NodeCredentials.of(request.withCertificate(chain), by.root());
     }
 

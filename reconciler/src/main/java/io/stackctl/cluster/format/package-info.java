@@ -1,4 +1,4 @@
-/** What each log format added. Not exported. The parent package depends on this one, so formats are plain numbers. */
+/** What each log format added.  The parent package depends on this one, so formats are plain numbers. */
 @NullMarked
 package io.stackctl.cluster.format;
 

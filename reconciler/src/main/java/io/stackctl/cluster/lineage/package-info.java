@@ -1,4 +1,4 @@
-/** The stored facts that separate lines of backups. The parent package depends on this one, which is not exported. */
+/** The stored facts that separate lines of backups. The parent package depends on this one. */
 @NullMarked
 package io.stackctl.cluster.lineage;
 

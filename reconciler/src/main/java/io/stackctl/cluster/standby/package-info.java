@@ -1,4 +1,4 @@
-/** The stored state of standbys. The parent package depends on this one, which is not exported. */
+/** The stored state of standbys. The parent package depends on this one. */
 @NullMarked
 package io.stackctl.cluster.standby;
 

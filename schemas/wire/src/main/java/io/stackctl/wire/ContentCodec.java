@@ -31,10 +31,6 @@ public final class ContentCodec {
         return message.build();
     }
 
-    public static StoredSecret fromMessage(StoredSecretMessage message) throws DecodeException {
-        return Decoding.decode(message, ContentCodec::read);
-    }
-
     static StoredSecret read(StoredSecretMessage message) throws DecodeException {
         return new StoredSecret(
                 new SecretId(message.getId()),
@@ -58,10 +54,6 @@ public final class ContentCodec {
         return message.build();
     }
 
-    public static StoredConfig fromMessage(StoredConfigMessage message) throws DecodeException {
-        return Decoding.decode(message, ContentCodec::read);
-    }
-
     static StoredConfig read(StoredConfigMessage message) throws DecodeException {
         return new StoredConfig(
                 new ConfigId(message.getId()),
@@ -83,10 +75,6 @@ public final class ContentCodec {
                                 .setVersion(login.version().value())
                                 .setSealed(Scalars.toMessage(login.sealed())))));
         return message.build();
-    }
-
-    public static ServiceLogins fromMessage(ServiceLoginsMessage message) throws DecodeException {
-        return Decoding.decode(message, ContentCodec::read);
     }
 
     static ServiceLogins read(ServiceLoginsMessage message) throws DecodeException {

@@ -47,10 +47,6 @@ public final class VolumeCodec {
         return message.build();
     }
 
-    public static LocalVolume fromMessage(LocalVolumeMessage message) throws DecodeException {
-        return Decoding.decode(message, VolumeCodec::read);
-    }
-
     static LocalVolume read(LocalVolumeMessage message) throws DecodeException {
         Table<LocalVolume.Claim, NodeId> claims = Table.empty();
         for (var claim : message.getClaimsList()) {

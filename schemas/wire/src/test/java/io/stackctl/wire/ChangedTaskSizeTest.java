@@ -1,5 +1,6 @@
 package io.stackctl.wire;
 
+import io.stackctl.view.ViewGuard;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.Change;
@@ -44,7 +45,7 @@ class ChangedTaskSizeTest {
         var before = nodeStates;
         var state =
                 before.state().with(change).restoredAs(before.state().revision().next(), NOW);
-        nodeStates = before.next(state, List.of(change));
+        nodeStates = before.next(state, List.of(change), ViewGuard.NONE);
         return state.nodes()
                 .keys()
                 .mapToInt(node -> DesiredNodeStateCodec.toMessage(

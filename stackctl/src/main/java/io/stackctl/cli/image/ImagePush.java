@@ -32,16 +32,6 @@ public final class ImagePush {
         this.quiet = quiet;
     }
 
-    /** Whether the user's engine is reachable and has the image. */
-    public static boolean isLocal(CommandContext context, String image) throws InterruptedException {
-        try {
-            return LocalImage.inspect(new LocalEngine(context.environment()), image)
-                    .has("Id");
-        } catch (IOException _) {
-            return false;
-        }
-    }
-
     /** Returns what a push would return, without uploading anything. */
     public static PushedImage identify(
             CommandContext context, String name, List<String> localImages, NodePlatforms nodes)

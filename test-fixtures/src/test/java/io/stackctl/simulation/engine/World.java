@@ -1,5 +1,6 @@
 package io.stackctl.simulation.engine;
 
+import io.stackctl.view.ViewGuard;
 import io.stackctl.cluster.Applied;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterSettings;
@@ -171,7 +172,7 @@ public final class World {
         }
         history = history * 31 + changes.hashCode();
         state = next;
-        nodeStates = nodeStates.map(before -> before.next(next, changes));
+        nodeStates = nodeStates.map(before -> before.next(next, changes, ViewGuard.NONE));
         invariants.forEach(invariant -> invariant.committed(this, changes));
         for (var agent : List.copyOf(agents.values())) {
             agent.offer(next);

@@ -1,5 +1,6 @@
 package io.stackctl.simulation.invariant;
 
+import io.stackctl.view.ViewGuard;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.NetworkId;
 import io.stackctl.cluster.NodeId;
@@ -40,7 +41,7 @@ public final class DesiredStateConsistent implements Invariant {
     @Override
     public void committed(World world, List<Change> changes) {
         var before = followed;
-        followed = Optional.of(followed.map(nodeStates -> nodeStates.next(world.state, changes))
+        followed = Optional.of(followed.map(nodeStates -> nodeStates.next(world.state, changes, ViewGuard.NONE))
                 .orElseGet(() -> Pictures.of(world.state)));
         checkLastChanges(world, before, followed.orElseThrow());
         if (++transactions % EVERY == 0) {
@@ -102,7 +103,7 @@ public final class DesiredStateConsistent implements Invariant {
 
     /** An agent that supports only format 1 gets the same DNS names and the same backends for each published port. */
     private void sendOlder(NodeId node, Optional<NodePicture> before, NodePicture nodeState) throws DecodeException {
-        var message = before.map(old -> DesiredNodeStateCodec.toMessage(PictureDelta.between(old, nodeState)))
+        var message = before.map(old -> DesiredNodeStateCodec.toMessage(PictureDelta.between(old, nodeState, Comparisons.UNCACHED)))
                 .orElseGet(() -> DesiredNodeStateCodec.toMessage(nodeState))
                 .setRevision(nodeState.revision().value())
                 .build();

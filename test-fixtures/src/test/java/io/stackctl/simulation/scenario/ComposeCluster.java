@@ -63,7 +63,7 @@ final class ComposeCluster {
 
     Planned rollBack(String stack, long revision) {
         var context = new PlanContext(world.now, world.leader::newId, "", "", Optional.empty());
-        var planned = StackRollback.plan(world.state, stack, Optional.of(revision), context);
+        var planned = StackRollback.plan(world.state, stack, Optional.of(revision), false, context);
         if (planned instanceof Planned.Accepted(var plan)) {
             world.leader.request(plan.changes().toArray(Change[]::new));
             rollOut(plan);

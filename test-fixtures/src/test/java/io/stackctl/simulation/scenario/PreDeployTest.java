@@ -112,7 +112,7 @@ class PreDeployTest {
         run(Duration.ofSeconds(20));
         assertThat(current().awaitsPreDeploy()).isTrue();
         var context = new PlanContext(world.now, world.leader::newId, "user", "", Optional.empty());
-        var back = StackRollback.plan(world.state, Requests.STACK_NAME, Optional.empty(), context);
+        var back = StackRollback.plan(world.state, Requests.STACK_NAME, Optional.empty(), false, context);
         world.leader.request(((Planned.Accepted) back).plan().changes().toArray(Change[]::new));
         run(SOON);
         assertThat(world.service("demo_web-pre-deploy")).isEmpty();

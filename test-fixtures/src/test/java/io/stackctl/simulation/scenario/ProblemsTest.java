@@ -133,7 +133,7 @@ class ProblemsTest {
         steps.deploy("web good:1");
         steps.deploy("web good:2");
         var context = new PlanContext(world.now, world.leader::newId, "user", "revision 2 failed QA", Optional.empty());
-        var rollback = (Planned.Accepted) StackRollback.plan(world.state, "a", Optional.empty(), context);
+        var rollback = (Planned.Accepted) StackRollback.plan(world.state, "a", Optional.empty(), false, context);
         assertThat(Problems.of(world.state.with(rollback.plan().changes()), world.now)
                         .active())
                 .isEmpty();

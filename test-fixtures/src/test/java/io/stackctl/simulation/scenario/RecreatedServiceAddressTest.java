@@ -58,7 +58,7 @@ class RecreatedServiceAddressTest {
         cluster.requests().remove(before);
 
         var removing = world.leader.withPendingRequests();
-        apply(StackRollback.plan(removing, Requests.STACK_NAME, Optional.of(1L), context()));
+        apply(StackRollback.plan(removing, Requests.STACK_NAME, Optional.of(1L), false, context()));
 
         assertRecreatedWithAddressOf(before);
     }
@@ -138,7 +138,7 @@ class RecreatedServiceAddressTest {
     }
 
     private List<String> rollBackToFirstRevision() {
-        return apply(StackRollback.plan(world.state, Requests.STACK_NAME, Optional.of(1L), context()));
+        return apply(StackRollback.plan(world.state, Requests.STACK_NAME, Optional.of(1L), false, context()));
     }
 
     /** Returns the plan's warnings. */

@@ -260,7 +260,7 @@ class StandbyFailoverTest {
         assertThat(copies().apply(VolumeOperations.forget(state(), DATA, home())))
                 .isFalse();
         assertThat(copies().refusal).contains("volume promote a_data", "volume rm --node " + standby.value());
-        var removal = (VolumeOperations.Outcome.Accepted) VolumeOperations.remove(state(), DATA, standby);
+        var removal = (VolumeOperations.Outcome.Accepted) VolumeOperations.remove(state(), DATA, standby, false);
         assertThat(VolumeOperations.forget(state().with(removal.changes()), DATA, home()))
                 .isInstanceOf(VolumeOperations.Outcome.Accepted.class);
 
@@ -301,7 +301,7 @@ class StandbyFailoverTest {
                 .asString()
                 .contains("volume promote a_data");
         var removal = (VolumeOperations.Outcome.Accepted)
-                VolumeOperations.remove(state(), DATA, status().node().orElseThrow());
+                VolumeOperations.remove(state(), DATA, status().node().orElseThrow(), false);
         assertThat(VolumeOperations.beginMove(
                         state().with(removal.changes()), DATA, home(), old, "move", steps.world.now))
                 .isInstanceOf(VolumeOperations.Outcome.Accepted.class);
@@ -726,7 +726,7 @@ class StandbyFailoverTest {
 
     private List<String> rollbackWarnings() {
         var context = new PlanContext(steps.world.now, steps.world.leader::newId, "user", "", Optional.empty());
-        return ((Planned.Accepted) StackRollback.plan(state(), "a", Optional.empty(), context))
+        return ((Planned.Accepted) StackRollback.plan(state(), "a", Optional.empty(), false, context))
                 .plan()
                 .warnings();
     }

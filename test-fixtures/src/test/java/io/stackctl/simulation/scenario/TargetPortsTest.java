@@ -1,5 +1,6 @@
 package io.stackctl.simulation.scenario;
 
+import io.stackctl.view.ViewGuard;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.Change;
@@ -275,7 +276,7 @@ class TargetPortsTest {
 
     private static Pictures with(Pictures before, Task task) {
         List<Change> changes = List.of(new Change.PutTask(task));
-        return before.next(before.state().with(changes), changes);
+        return before.next(before.state().with(changes), changes, ViewGuard.NONE);
     }
 
     private static Task stopped(Task task) {

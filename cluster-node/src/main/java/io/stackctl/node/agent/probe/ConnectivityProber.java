@@ -35,14 +35,9 @@ public final class ConnectivityProber implements AutoCloseable {
 
     private record ActiveProbe(String id, ProbeResponder responder) {}
 
-    /** {@code port} is the UDP and TCP port that other nodes send to; 0 picks a free port. */
-    public ConnectivityProber(NodeId self, int port) {
-        this(self, port, _ -> Optional.empty());
-    }
-
     /**
-     * {@code encrypted} returns whether a node responds to encrypted packets; empty if this node sends that node no
-     * encrypted packets.
+     * {@code port} is the UDP and TCP port that other nodes send to; 0 picks a free port. {@code encrypted} returns
+     * whether a node responds to encrypted packets; empty if this node sends that node no encrypted packets.
      */
     public ConnectivityProber(NodeId self, int port, Function<Ipv4Address, Optional<Boolean>> encrypted) {
         this.encrypted = encrypted;

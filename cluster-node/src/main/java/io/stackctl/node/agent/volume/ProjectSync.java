@@ -32,11 +32,6 @@ public final class ProjectSync {
         this.owner = owner;
     }
 
-    /** Syncs a self-contained archive, which needs no layers. */
-    public static void apply(VolumeWriter volume, byte[] archive, Owner owner) throws IOException, InvalidArchive {
-        apply(volume, archive, StoredArchive.Layers.NONE, owner);
-    }
-
     /** The owner of the project's files in the volume: {@code ofNewVolume} if it is empty, and {@code otherwise} if it has none of them. */
     public static Owner lastOwner(VolumeWriter volume, Owner ofNewVolume, Owner otherwise)
             throws IOException, InvalidArchive {

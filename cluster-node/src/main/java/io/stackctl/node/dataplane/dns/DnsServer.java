@@ -26,10 +26,6 @@ public final class DnsServer implements AutoCloseable {
     private final Responder responder;
     private final Map<InetAddress, Bound> bound = new HashMap<>();
 
-    public DnsServer(EventLoops loops, DnsSettings settings) {
-        this(loops, settings, List::of);
-    }
-
     /**
      * {@code engineResolvers} supplies the engine's resolvers, which replace the host's if there are any. It is called on
      * event loops and must not block.

@@ -82,12 +82,6 @@ public final class SecretFiles {
         record Missing(AssignedFile file) implements PlacementResult {}
     }
 
-    /** Creates the missing files of a task that has no uploads large enough to be stored as image layers. */
-    public PlacementResult place(String task, List<AssignedFile> files, Optional<String> resolvConf, Source contents)
-            throws RuntimeFailure {
-        return place(task, files, resolvConf, contents, StoredArchive.Layers.NONE);
-    }
-
     /**
      * Creates the task's missing files.
      *

@@ -27,8 +27,8 @@ class ConnectivityProberTest {
     private static final int HERE = 127 << 24 | 1;
     private static final int UNKNOWN = 127 << 24 | 9;
 
-    private final ConnectivityProber one = new ConnectivityProber(new NodeId("one"), 0);
-    private final ConnectivityProber other = new ConnectivityProber(new NodeId("other"), 0);
+    private final ConnectivityProber one = new ConnectivityProber(new NodeId("one"), 0, _ -> Optional.empty());
+    private final ConnectivityProber other = new ConnectivityProber(new NodeId("other"), 0, _ -> Optional.empty());
 
     private static ProbeRequest.Builder request(int own) {
         return ProbeRequest.newBuilder().setId("probe-of-the-test").setOwn(own);

@@ -1,5 +1,6 @@
 package io.stackctl.node.agent.volume;
 
+import io.stackctl.wire.StoredArchive;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -61,7 +62,7 @@ class ProjectSyncTest {
     private List<String> sync(byte[] archive) throws IOException, InvalidArchive {
         try (var pinned = PinnedFile.of(volume)) {
             var writer = new VolumeWriter(pinned);
-            ProjectSync.apply(writer, archive, pinned.owner());
+            ProjectSync.apply(writer, archive, StoredArchive.Layers.NONE, pinned.owner());
             return writer.savedPaths();
         }
     }

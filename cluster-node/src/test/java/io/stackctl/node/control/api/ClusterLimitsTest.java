@@ -84,7 +84,7 @@ class ClusterLimitsTest {
                 .asString()
                 .contains("stackctl volume rm");
 
-        var removal = (Outcome.Accepted) VolumeOperations.remove(full, "v0", node);
+        var removal = (Outcome.Accepted) VolumeOperations.remove(full, "v0", node, false);
 
         assertThat(VolumeOperations.beginImport(full.with(removal.changes()), "new", node, "import", Instant.EPOCH))
                 .isInstanceOf(Outcome.Accepted.class);

@@ -50,7 +50,7 @@ class ConnectivityCheckTest {
                 Instant.EPOCH);
         state = state.with(new Change.PutNode(node.with(HERE)));
         if (responses) {
-            probers.put(id(name), new ConnectivityProber(id(name), 0));
+            probers.put(id(name), new ConnectivityProber(id(name), 0, _ -> Optional.empty()));
         }
     }
 

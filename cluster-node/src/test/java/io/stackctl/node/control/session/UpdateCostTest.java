@@ -1,5 +1,6 @@
 package io.stackctl.node.control.session;
 
+import io.stackctl.view.ViewGuard;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
@@ -83,7 +84,7 @@ final class UpdateCostTest {
                 new Change.RemoveTask(cluster.task(0, 0, 0, serving).key()),
                 new Change.PutTask(cluster.task(0, 0, 1, serving)));
         var before = Pictures.of(cluster.state());
-        var after = before.next(before.state().with(changes), changes);
+        var after = before.next(before.state().with(changes), changes, ViewGuard.NONE);
         var publisher = publisher();
         var shared = new Counting(publisher.rounds().comparisons());
         var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();

@@ -1,5 +1,6 @@
 package io.stackctl.node.engineapi.http;
 
+import io.stackctl.node.trust.Subject;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -124,8 +125,7 @@ final class RemoteApiPortTest {
 
     private NodeCredentials credentials() throws TrustException {
         var request = SigningRequest.create();
-        var chain = authority.issue(
-                request.encoded(), MANAGER, Node.Role.MANAGER, CLUSTER, Trust.CERTIFICATE_LIFE, Instant.now());
+        var chain = authority.issue(request.encoded(), new Subject(MANAGER, Node.Role.MANAGER, CLUSTER), Trust.CERTIFICATE_LIFE, Instant.now());
         return NodeCredentials.of(request.withCertificate(chain), root);
     }
 

@@ -1,5 +1,6 @@
 package io.stackctl.node.engineapi.swarm;
 
+import io.stackctl.view.ViewGuard;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -62,14 +63,14 @@ class ContainerNamesTest {
         var both = with(alone.state(), STAGING);
         var staging = both.services().get(new ServiceId("staging_db")).orElseThrow();
         var shared =
-                alone.next(both, List.of(new Change.PutSpec(staging.spec(), STAGING), new Change.PutService(staging)));
+                alone.next(both, List.of(new Change.PutSpec(staging.spec(), STAGING), new Change.PutService(staging)), ViewGuard.NONE);
         assertThatThrownBy(() -> checkOnWorker(shared, "postgres")).hasMessageContaining("prod_db, staging_db");
         assertThatThrownBy(() -> checkOnWorker(Pictures.of(both), "postgres"))
                 .hasMessageContaining("prod_db, staging_db");
         assertThatCode(() -> checkOnWorker(shared, "prod-db-1")).doesNotThrowAnyException();
 
         List<Change> removal = List.of(new Change.PutService(staging.markedForRemoval(Instant.EPOCH)));
-        assertThatCode(() -> checkOnWorker(shared.next(both.with(removal), removal), "postgres"))
+        assertThatCode(() -> checkOnWorker(shared.next(both.with(removal), removal, ViewGuard.NONE), "postgres"))
                 .doesNotThrowAnyException();
     }
 

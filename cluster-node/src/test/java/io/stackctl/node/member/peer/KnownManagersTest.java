@@ -1,5 +1,6 @@
 package io.stackctl.node.member.peer;
 
+import io.stackctl.node.trust.Subject;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.Channel;
@@ -86,13 +87,7 @@ class KnownManagersTest {
         try {
             var authority = Authority.create(Instant.now());
             var request = SigningRequest.create();
-            var chain = authority.issue(
-                    request.encoded(),
-                    SELF,
-                    Node.Role.MANAGER,
-                    new ClusterId("c1"),
-                    Trust.CERTIFICATE_LIFE,
-                    Instant.now());
+            var chain = authority.issue(request.encoded(), new Subject(SELF, Node.Role.MANAGER, new ClusterId("c1")), Trust.CERTIFICATE_LIFE, Instant.now());
             return NodeCredentials.of(
                     request.withCertificate(chain),
                     authority.trust(Trust.CERTIFICATE_LIFE).root());

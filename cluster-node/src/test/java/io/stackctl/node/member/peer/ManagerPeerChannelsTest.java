@@ -1,5 +1,6 @@
 package io.stackctl.node.member.peer;
 
+import io.stackctl.node.trust.Subject;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.Context;
@@ -85,8 +86,7 @@ class ManagerPeerChannelsTest {
     void aManagerThatStartsFindsTheOthersBeforeItKnowsAnyState() throws Exception {
         var authority = Authority.create(Instant.now());
         var request = SigningRequest.create();
-        var chain = authority.issue(
-                request.encoded(), SELF, Node.Role.MANAGER, CLUSTER, Trust.CERTIFICATE_LIFE, Instant.now());
+        var chain = authority.issue(request.encoded(), new Subject(SELF, Node.Role.MANAGER, CLUSTER), Trust.CERTIFICATE_LIFE, Instant.now());
         var own = NodeCredentials.of(
                 request.withCertificate(chain),
                 authority.trust(Trust.CERTIFICATE_LIFE).root());

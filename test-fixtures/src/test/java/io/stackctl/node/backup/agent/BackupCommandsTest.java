@@ -1,5 +1,6 @@
 package io.stackctl.node.backup.agent;
 
+import io.stackctl.wire.StoredArchive;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
@@ -263,8 +264,7 @@ class BackupCommandsTest {
                 new ArchiveEntry.Directory(".", 0755),
                 new ArchiveEntry.Regular("./file", 0644, 1, ArchiveCodec.digest(content))));
         try (var root = PinnedFile.of(data(volume + "/_data"))) {
-            ProjectSync.apply(
-                    new VolumeWriter(root), ArchiveCodec.pack(manifest, List.of(content)), new PinnedFile.Owner(0, 0));
+            ProjectSync.apply(new VolumeWriter(root), ArchiveCodec.pack(manifest, List.of(content)), StoredArchive.Layers.NONE, new PinnedFile.Owner(0, 0));
         }
     }
 

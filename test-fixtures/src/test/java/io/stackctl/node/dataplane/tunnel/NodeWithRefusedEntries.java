@@ -59,7 +59,7 @@ final class NodeWithRefusedEntries {
                 new Tunnels(nodeState.node(), ""),
                 Firewall.none(),
                 new ClientPathFile(Path.of("not-asked")),
-                new DnsServer(loops, DnsSettings.standard(Path.of("/etc/resolv.conf"))),
+                new DnsServer(loops, DnsSettings.standard(Path.of("/etc/resolv.conf")), List::of),
                 new IngressProxy(loops, IngressSettings.standard()),
                 _ -> Optional.empty(),
                 Executors.newSingleThreadScheduledExecutor());
