@@ -34,8 +34,6 @@ public record Environment(SortedMap<String, Variable> variables) {
         }
     }
 
-    
-
     /** Creates an environment from the variables of the CLI process. */
     public static Environment of(Map<String, String> variables) {
         SortedMap<String, Variable> byName = new TreeMap<>();

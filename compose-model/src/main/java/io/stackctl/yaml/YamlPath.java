@@ -32,8 +32,6 @@ public final class YamlPath {
         return new YamlPath(Optional.of(this), step, length + 1);
     }
 
-    
-
     /** The path without its last step; the root is its own parent. */
     public YamlPath parent() {
         return parent.orElse(this);

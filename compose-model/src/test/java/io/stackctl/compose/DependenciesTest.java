@@ -150,6 +150,9 @@ class DependenciesTest {
 
     private static ComposeLoader.Loaded load(String text, Reading reading) {
         return ComposeLoader.load(
-                List.of("compose.yaml"), Environment.of(Map.of()), MemoryFiles.of(Map.of("compose.yaml", text)), reading);
+                List.of("compose.yaml"),
+                Environment.of(Map.of()),
+                MemoryFiles.of(Map.of("compose.yaml", text)),
+                reading);
     }
 }

@@ -66,7 +66,10 @@ public final class LoaderFuzz {
             StackConverter.Converted converted = StackConverter.convert("demo", file, files, reading);
             print(converted.diagnostics());
             if (converted.stack().isPresent()) {
-                require(!EngineRequests.print(converted, file, Reading.DOCKER_STACK).isEmpty(), "no requests");
+                require(
+                        !EngineRequests.print(converted, file, Reading.DOCKER_STACK)
+                                .isEmpty(),
+                        "no requests");
             }
         });
     }

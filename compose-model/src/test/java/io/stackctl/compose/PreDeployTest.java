@@ -39,7 +39,9 @@ class PreDeployTest {
     private static List<String> preDeploy(Reading reading, String service) {
         Files files = MemoryFiles.of(Map.of("compose.yaml", FILE));
         return preDeploy(
-                ComposeLoader.load(List.of("compose.yaml"), Environment.of(Map.of()), files, reading), reading, service);
+                ComposeLoader.load(List.of("compose.yaml"), Environment.of(Map.of()), files, reading),
+                reading,
+                service);
     }
 
     private static List<String> preDeploy(ComposeLoader.Loaded loaded, Reading reading, String service) {

@@ -148,7 +148,8 @@ class StandbyExtensionTest {
         for (var text : texts) {
             files.put(files.size() + ".yaml", text);
         }
-        return ComposeLoader.load(List.copyOf(files.keySet()), Environment.of(Map.of()), MemoryFiles.of(files), reading);
+        return ComposeLoader.load(
+                List.copyOf(files.keySet()), Environment.of(Map.of()), MemoryFiles.of(files), reading);
     }
 
     private static List<ServiceSpec> services(Reading reading, String... texts) {

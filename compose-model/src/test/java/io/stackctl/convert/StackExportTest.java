@@ -247,7 +247,8 @@ class StackExportTest {
 
     private static StackSpec stack(String yaml) {
         var files = MemoryFiles.of(Map.of("docker-compose.yml", yaml, "key.txt", "k", "site.conf", "c"));
-        var loaded = ComposeLoader.load(List.of("docker-compose.yml"), Environment.of(Map.of()), files, Reading.STACKCTL);
+        var loaded =
+                ComposeLoader.load(List.of("docker-compose.yml"), Environment.of(Map.of()), files, Reading.STACKCTL);
         assertThat(loaded.diagnostics().errors()).isEmpty();
         return StackConverter.convert("demo", loaded.file().orElseThrow(), files, Reading.STACKCTL)
                 .stack()

@@ -87,7 +87,9 @@ class PeerAnswersTest {
 
     private static Optional<JsonNode> requests(ComposeFile file, MemoryFiles files) {
         StackConverter.Converted converted = StackConverter.convert(PeerCase.STACK, file, files, Reading.DOCKER_STACK);
-        return converted.stack().map(_ -> JsonMapper.shared().readTree(EngineRequests.print(converted, file, Reading.DOCKER_STACK)));
+        return converted
+                .stack()
+                .map(_ -> JsonMapper.shared().readTree(EngineRequests.print(converted, file, Reading.DOCKER_STACK)));
     }
 
     private static JsonNode answers() {

@@ -105,6 +105,4 @@ public record SpecDiff(List<FieldChange> fields) {
         return field.isPresent()
                 && SecretMasking.shouldMask(field.get().name(), field.get().text());
     }
-
-    
 }

@@ -6,7 +6,6 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Ids;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.SpecKey;
-import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.release.Release;
 import java.time.Instant;

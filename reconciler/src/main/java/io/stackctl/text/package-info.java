@@ -1,4 +1,4 @@
-/** Text forms that several modules share: sizes, image names and values that look like secrets. */
+/** Text forms that several modules share: sizes, image names, digests and values that look like secrets. */
 @NullMarked
 package io.stackctl.text;
 

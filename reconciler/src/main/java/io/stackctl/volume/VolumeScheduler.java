@@ -44,10 +44,7 @@ public final class VolumeScheduler {
         /** {@code records} are the volume location changes, which must be committed together with the placement. */
         record Placed(NodeId node, List<Change> records) implements Decision {}
 
-        record Waiting(WaitReason waitReason) implements Decision {
-
-            
-        }
+        record Waiting(WaitReason waitReason) implements Decision {}
     }
 
     /**

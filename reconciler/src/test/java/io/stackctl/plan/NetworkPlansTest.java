@@ -179,7 +179,8 @@ class NetworkPlansTest {
         deploys.apply(
                 ((StackRemoval.Outcome.Removing) StackRemoval.plan(deploys.state(), "demo", Deploys.NOW)).changes());
         assertThat(Owners.network(deploys.state(), "front").map(Network::id)).isEqualTo(Optional.of(front.id()));
-        assertThat(NetworkPlans.remove(deploys.state(), front, false)).isInstanceOf(NetworkPlans.Outcome.Accepted.class);
+        assertThat(NetworkPlans.remove(deploys.state(), front, false))
+                .isInstanceOf(NetworkPlans.Outcome.Accepted.class);
     }
 
     @Test

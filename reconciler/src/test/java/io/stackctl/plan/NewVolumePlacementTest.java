@@ -60,7 +60,8 @@ class NewVolumePlacementTest {
         assertThat(new VolumeScheduler(state).place(state, NodeLoads.of(state, Deploys.NOW), key, new Slot.Replica(1)))
                 .isInstanceOfSatisfying(
                         VolumeScheduler.Decision.Waiting.class,
-                        waiting -> assertThat(waiting.waitReason().text()).contains("node node-a has the data that tasks wrote"));
+                        waiting -> assertThat(waiting.waitReason().text())
+                                .contains("node node-a has the data that tasks wrote"));
     }
 
     @Test

@@ -48,7 +48,10 @@ class SpecFieldsCoverageTest {
                     !ServiceFields.of(base).all().equals(ServiceFields.of(other).all());
             // The diff follows the spec's verdict, which would hide a setting that the spec forgets to compare.
             boolean declared = !replacingFields(base).equals(replacingFields(other));
-            if (!described || (declared && !replaces) || diff.fields().isEmpty() || replaces == other.keepsTasksOf(base)) {
+            if (!described
+                    || (declared && !replaces)
+                    || diff.fields().isEmpty()
+                    || replaces == other.keepsTasksOf(base)) {
                 silent.add(variant.path() + " " + diff);
             }
         }

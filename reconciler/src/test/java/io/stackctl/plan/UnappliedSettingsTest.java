@@ -156,7 +156,8 @@ class UnappliedSettingsTest {
     }
 
     private void assertRollbackKeeps(ServiceSpec expected, Optional<Long> to) {
-        var plan = ((Planned.Accepted) StackRollback.plan(deploys.state(), "demo", to, false, deploys.context())).plan();
+        var plan =
+                ((Planned.Accepted) StackRollback.plan(deploys.state(), "demo", to, false, deploys.context())).plan();
         deploys.apply(plan.changes());
         assertThat(stored().container().mounts()).isEqualTo(expected.container().mounts());
         assertThat(plan.warnings()).anyMatch(text -> text.startsWith("volume demo_data keeps its current driver"));

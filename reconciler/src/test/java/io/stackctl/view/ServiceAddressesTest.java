@@ -114,8 +114,8 @@ class ServiceAddressesTest {
     @Test
     void aTaskThatComesOrGoesIsReportedAlone() {
         var next = follow(new Change.PutTask(task("web", 3, "n2", "10.9.0.13", IN)));
-        var delta =
-                PictureDelta.between(start.picture(NODE), next.picture(NODE), Comparisons.UNCACHED).services();
+        var delta = PictureDelta.between(start.picture(NODE), next.picture(NODE), Comparisons.UNCACHED)
+                .services();
         assertThat(delta.removed()).isEmpty();
         assertThat(delta.changed().get(BACK))
                 .isEqualTo(Map.of(
@@ -168,7 +168,10 @@ class ServiceAddressesTest {
                 .doesNotContainKey("thief");
         assertThat(reached(joined).get(address("10.9.0.241"))).contains("192.0.2.1");
 
-        var left = joined.next(joined.state().with(new Change.PutNode(node)).restoredAs(new Revision(2), Instant.EPOCH), List.of(new Change.PutNode(node)), ViewGuard.NONE);
+        var left = joined.next(
+                joined.state().with(new Change.PutNode(node)).restoredAs(new Revision(2), Instant.EPOCH),
+                List.of(new Change.PutNode(node)),
+                ViewGuard.NONE);
         assertThat(names(left)).doesNotContainKey("debug");
         assertThat(reached(left).get(address("10.9.0.241"))).isEmpty();
     }

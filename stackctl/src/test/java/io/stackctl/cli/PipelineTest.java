@@ -1,6 +1,5 @@
 package io.stackctl.cli;
 
-import io.stackctl.cluster.reason.RolloutCause;
 import static io.stackctl.cli.Samples.service;
 import static io.stackctl.cli.Samples.serving;
 import static io.stackctl.cli.Samples.status;
@@ -11,7 +10,7 @@ import io.grpc.Status;
 import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Progress;
-import io.stackctl.cluster.reason.LegacyText;
+import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.view.StackPhase;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -66,7 +65,10 @@ class PipelineTest {
                 api,
                 service("web")
                         .task(serving(1))
-                        .progress(new Progress.RolledBack(new RolloutCause.TaskFailed(RolloutCause.TaskFailed.Action.ROLL_BACK_UPDATE, "web-2-100"), Samples.START))
+                        .progress(new Progress.RolledBack(
+                                new RolloutCause.TaskFailed(
+                                        RolloutCause.TaskFailed.Action.ROLL_BACK_UPDATE, "web-2-100"),
+                                Samples.START))
                         .build()));
     }
 
@@ -129,7 +131,10 @@ class PipelineTest {
                 StackPhase.ROLLED_BACK,
                 service("web")
                         .task(serving(1))
-                        .progress(new Progress.RolledBack(new RolloutCause.TaskFailed(RolloutCause.TaskFailed.Action.ROLL_BACK_UPDATE, "web-2-100"), Samples.START))
+                        .progress(new Progress.RolledBack(
+                                new RolloutCause.TaskFailed(
+                                        RolloutCause.TaskFailed.Action.ROLL_BACK_UPDATE, "web-2-100"),
+                                Samples.START))
                         .build()));
     }
 
@@ -191,7 +196,10 @@ class PipelineTest {
                 StackPhase.ROLLED_BACK,
                 service("web")
                         .task(serving(1))
-                        .progress(new Progress.RolledBack(new RolloutCause.TaskFailed(RolloutCause.TaskFailed.Action.ROLL_BACK_UPDATE, "web-2-100"), Samples.START))
+                        .progress(new Progress.RolledBack(
+                                new RolloutCause.TaskFailed(
+                                        RolloutCause.TaskFailed.Action.ROLL_BACK_UPDATE, "web-2-100"),
+                                Samples.START))
                         .build()));
 
         var run = CommandRun.inWorkflow(cluster, "deploy", "-c", file.toString(), "demo");

@@ -1,6 +1,5 @@
 package io.stackctl.cli;
 
-import io.stackctl.node.trust.Subject;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.ManagedChannel;
@@ -33,6 +32,7 @@ import io.stackctl.node.trust.Operator;
 import io.stackctl.node.trust.PeerAddress;
 import io.stackctl.node.trust.RootRotationStart;
 import io.stackctl.node.trust.SigningRequest;
+import io.stackctl.node.trust.Subject;
 import io.stackctl.node.wiring.ControlPlane;
 import io.stackctl.spec.Subnet;
 import io.stackctl.wire.proto.ControlGrpc;
@@ -118,7 +118,8 @@ class TcpHostTest {
 
     private NodeCredentials credentials(Node.Role role) throws Exception {
         var request = SigningRequest.create();
-        var chain = authority.issue(request.encoded(), new Subject(MANAGER, role, CLUSTER), Trust.CERTIFICATE_LIFE, Instant.now());
+        var chain = authority.issue(
+                request.encoded(), new Subject(MANAGER, role, CLUSTER), Trust.CERTIFICATE_LIFE, Instant.now());
         return NodeCredentials.of(request.withCertificate(chain), trust.root());
     }
 
@@ -419,7 +420,11 @@ class TcpHostTest {
         }
         var unknown = Authority.create(Instant.now());
         var request = SigningRequest.create();
-        var chain = unknown.issue(request.encoded(), new Subject(MANAGER, Node.Role.MANAGER, new ClusterId("other")), LIMIT, Instant.now());
+        var chain = unknown.issue(
+                request.encoded(),
+                new Subject(MANAGER, Node.Role.MANAGER, new ClusterId("other")),
+                LIMIT,
+                Instant.now());
         var foreign = unknown.trust(Trust.CERTIFICATE_LIFE).root();
         try (var theirs = open(NodeCredentials.of(request.withCertificate(chain), foreign))) {
             good("context update prod --host tcp://127.0.0.1:" + theirs.port());
@@ -481,6 +486,10 @@ class TcpHostTest {
 
     private static NodeCertificate issued(Authority by) throws Exception {
         var request = SigningRequest.create();
-        return request.withCertificate(by.issue(request.encoded(), new Subject(MANAGER, Node.Role.MANAGER, CLUSTER), Trust.CERTIFICATE_LIFE, Instant.now()));
+        return request.withCertificate(by.issue(
+                request.encoded(),
+                new Subject(MANAGER, Node.Role.MANAGER, CLUSTER),
+                Trust.CERTIFICATE_LIFE,
+                Instant.now()));
     }
 }

@@ -1,6 +1,5 @@
 package io.stackctl.node;
 
-import io.stackctl.node.trust.Subject;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -38,6 +37,7 @@ import io.stackctl.node.trust.NodePort;
 import io.stackctl.node.trust.Operator;
 import io.stackctl.node.trust.PeerAddress;
 import io.stackctl.node.trust.SigningRequest;
+import io.stackctl.node.trust.Subject;
 import io.stackctl.node.volume.agent.VolumeReceiver;
 import io.stackctl.node.wiring.ControlPlane;
 import io.stackctl.spec.Subnet;

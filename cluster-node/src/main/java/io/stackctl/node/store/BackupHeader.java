@@ -5,14 +5,13 @@ import io.stackctl.cluster.ClusterId;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Revision;
 import io.stackctl.node.limits.DisasterRecoveryLimits;
+import io.stackctl.text.Sha256;
 import io.stackctl.wire.DecodeException;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.HexFormat;
@@ -58,11 +57,7 @@ record BackupHeader(int format, BackupLabel label, int rounds, Bytes salt, Bytes
      * Returns the header's digest. Each encrypted part of the file authenticates it, so a modified header is detected.
      */
     static Bytes headerDigest(byte[] header) {
-        try {
-            return Bytes.of(MessageDigest.getInstance("SHA-256").digest(header));
-        } catch (GeneralSecurityException impossible) {
-            throw new IllegalStateException("SHA-256 is not available", impossible);
-        }
+        return Bytes.of(Sha256.of(header));
     }
 
     /**

@@ -1,10 +1,10 @@
 package io.stackctl.node.store;
 
 import io.stackctl.cluster.Bytes;
+import io.stackctl.text.Sha256;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.security.spec.AlgorithmParameterSpec;
 import java.util.Arrays;
@@ -156,12 +156,8 @@ final class DataCipher implements DataCiphers {
     }
 
     private static byte[] idOf(byte[] key) {
-        try {
-            var digest = MessageDigest.getInstance("SHA-256");
-            digest.update("stackctl key id".getBytes(StandardCharsets.US_ASCII));
-            return Arrays.copyOf(digest.digest(key), ID_BYTES);
-        } catch (GeneralSecurityException impossible) {
-            throw new IllegalStateException("SHA-256 is not available", impossible);
-        }
+        var digest = Sha256.newDigest();
+        digest.update("stackctl key id".getBytes(StandardCharsets.US_ASCII));
+        return Arrays.copyOf(digest.digest(key), ID_BYTES);
     }
 }

@@ -1,8 +1,5 @@
 package io.stackctl.node.trust;
 
-import io.stackctl.cluster.ClusterId;
-import io.stackctl.cluster.Node;
-import io.stackctl.cluster.NodeId;
 import java.time.Duration;
 import java.time.Instant;
 

@@ -1,6 +1,5 @@
 package io.stackctl.node.agent;
 
-import java.util.Optional;
 import io.stackctl.fixtures.node.FakeRuntime;
 import io.stackctl.node.agent.link.ManagerLink;
 import io.stackctl.node.docker.Owner;
@@ -8,6 +7,7 @@ import io.stackctl.node.volume.agent.DirectTransfers;
 import io.stackctl.node.wiring.AgentWiring;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /** A test cluster node: an agent on a fake engine, with any link to its manager. */
 public final class AgentFixture implements AutoCloseable {
@@ -16,7 +16,16 @@ public final class AgentFixture implements AutoCloseable {
 
     public AgentFixture(Owner owner, Path directory, ManagerLink link, String address) throws IOException {
         bench = new WorkerFixture(directory.resolve("secrets"), owner);
-        agent = new Agent(new Agent.Settings(owner, 1, 1, address), link, bench.worker, bench.reporter, bench.engine, _ -> {}, Optional::empty, new LocalState(directory.resolve("agent/picture")), new AgentWiring(DirectTransfers.none()));
+        agent = new Agent(
+                new Agent.Settings(owner, 1, 1, address),
+                link,
+                bench.worker,
+                bench.reporter,
+                bench.engine,
+                _ -> {},
+                Optional::empty,
+                new LocalState(directory.resolve("agent/picture")),
+                new AgentWiring(DirectTransfers.none()));
         agent.start();
     }
 

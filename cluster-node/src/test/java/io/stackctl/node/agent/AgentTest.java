@@ -1,6 +1,5 @@
 package io.stackctl.node.agent;
 
-import io.stackctl.view.Comparisons;
 import static io.stackctl.fixtures.AssignmentBuilder.task;
 import static io.stackctl.node.agent.WorkerFixture.LIMIT;
 import static io.stackctl.node.agent.WorkerFixture.nodeState;
@@ -19,6 +18,7 @@ import io.stackctl.node.wiring.AgentWiring;
 import io.stackctl.spec.FileReference;
 import io.stackctl.view.AssignedFile.ContentKey;
 import io.stackctl.view.AssignedFile.Kind;
+import io.stackctl.view.Comparisons;
 import io.stackctl.view.NodePicture;
 import io.stackctl.view.PictureDelta;
 import io.stackctl.wire.DesiredNodeStateCodec;
@@ -66,7 +66,16 @@ class AgentTest {
     }
 
     private Agent newAgent() {
-        return new Agent(new Agent.Settings(WorkerFixture.OWNER, 1, 1, ""), manager, bench.worker, bench.reporter, bench.engine, this::serve, Optional::empty, new LocalState(directory.resolve("agent/picture")), new AgentWiring(DirectTransfers.none()));
+        return new Agent(
+                new Agent.Settings(WorkerFixture.OWNER, 1, 1, ""),
+                manager,
+                bench.worker,
+                bench.reporter,
+                bench.engine,
+                this::serve,
+                Optional::empty,
+                new LocalState(directory.resolve("agent/picture")),
+                new AgentWiring(DirectTransfers.none()));
     }
 
     private void serve(NodePicture nodeState) throws IOException {
@@ -141,7 +150,8 @@ class AgentTest {
     void resumedAssignmentsAreRefusedByAnAgentThatOfferedNoPoint() throws IOException {
         agent.start();
         hello(1);
-        var delta = PictureDelta.between(nodeState(1).build(), nodeState(2).with(task("t1")).build(), Comparisons.UNCACHED);
+        var delta = PictureDelta.between(
+                nodeState(1).build(), nodeState(2).with(task("t1")).build(), Comparisons.UNCACHED);
 
         manager.send(DesiredNodeStateCodec.toMessage(delta).setRevision(2).setResumed(true));
 

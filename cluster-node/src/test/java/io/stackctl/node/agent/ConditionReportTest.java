@@ -32,7 +32,16 @@ class ConditionReportTest {
 
     ConditionReportTest(@TempDir Path directory) throws IOException {
         bench = new WorkerFixture(directory.resolve("secrets"));
-        agent = new Agent(new Agent.Settings(WorkerFixture.OWNER, 1, LogFormat.HIGHEST, ""), manager, bench.worker, bench.reporter, bench.engine, _ -> {}, Optional::empty, new LocalState(directory.resolve("agent/assignment")), new AgentWiring(DirectTransfers.none()));
+        agent = new Agent(
+                new Agent.Settings(WorkerFixture.OWNER, 1, LogFormat.HIGHEST, ""),
+                manager,
+                bench.worker,
+                bench.reporter,
+                bench.engine,
+                _ -> {},
+                Optional::empty,
+                new LocalState(directory.resolve("agent/assignment")),
+                new AgentWiring(DirectTransfers.none()));
         var often = Duration.ofMillis(1);
         agent.conditions().watch(Kind.DNS, often, () -> dns);
         agent.conditions().watch(Kind.ROUTES, often, () -> {

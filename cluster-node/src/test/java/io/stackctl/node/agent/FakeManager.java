@@ -1,11 +1,11 @@
 package io.stackctl.node.agent;
 
-import io.stackctl.view.Comparisons;
 import io.stackctl.node.agent.link.ManagerLink;
 import io.stackctl.node.agent.link.ManagerLink.CommandStream;
 import io.stackctl.node.agent.link.ManagerLink.LinkBroken;
 import io.stackctl.node.agent.link.ManagerLink.LogSink;
 import io.stackctl.node.agent.link.ManagerLink.Session;
+import io.stackctl.view.Comparisons;
 import io.stackctl.view.NodePicture;
 import io.stackctl.view.PictureDelta;
 import io.stackctl.wire.DesiredNodeStateCodec;

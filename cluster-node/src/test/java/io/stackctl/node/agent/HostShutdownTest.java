@@ -1,6 +1,5 @@
 package io.stackctl.node.agent;
 
-import java.util.Optional;
 import static io.stackctl.fixtures.AssignmentBuilder.task;
 import static io.stackctl.node.agent.WorkerFixture.nodeState;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -18,6 +17,7 @@ import io.stackctl.wire.proto.MembershipUpdate;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -37,7 +37,16 @@ class HostShutdownTest {
     @BeforeEach
     void runATask() throws Exception {
         node = new WorkerFixture(directory.resolve("secrets"));
-        agent = new Agent(new Agent.Settings(WorkerFixture.OWNER, 1, ReaderFormat.NEWEST, ""), manager, node.worker, node.reporter, node.engine, _ -> {}, Optional::empty, disk(), new AgentWiring(DirectTransfers.none()));
+        agent = new Agent(
+                new Agent.Settings(WorkerFixture.OWNER, 1, ReaderFormat.NEWEST, ""),
+                manager,
+                node.worker,
+                node.reporter,
+                node.engine,
+                _ -> {},
+                Optional::empty,
+                disk(),
+                new AgentWiring(DirectTransfers.none()));
         agent.start();
         Await.until("a session", () -> manager.sessions() > 0);
         manager.send(nodeState(1).with(task("web")).build());

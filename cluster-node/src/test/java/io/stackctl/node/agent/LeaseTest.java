@@ -39,7 +39,16 @@ class LeaseTest {
     @BeforeEach
     void open() throws IOException {
         bench = new WorkerFixture(directory.resolve("secrets"));
-        agent = new Agent(new Agent.Settings(WorkerFixture.OWNER, 1, 1, ""), manager, bench.worker, bench.reporter, bench.engine, _ -> {}, Optional::empty, new LocalState(directory.resolve("agent/picture")), new AgentWiring(DirectTransfers.none()));
+        agent = new Agent(
+                new Agent.Settings(WorkerFixture.OWNER, 1, 1, ""),
+                manager,
+                bench.worker,
+                bench.reporter,
+                bench.engine,
+                _ -> {},
+                Optional::empty,
+                new LocalState(directory.resolve("agent/picture")),
+                new AgentWiring(DirectTransfers.none()));
     }
 
     @AfterEach

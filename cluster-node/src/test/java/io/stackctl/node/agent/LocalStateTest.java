@@ -1,6 +1,5 @@
 package io.stackctl.node.agent;
 
-import io.stackctl.view.ViewGuard;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -15,6 +14,7 @@ import io.stackctl.fixtures.LargeCluster;
 import io.stackctl.node.limits.AgentLimits;
 import io.stackctl.view.NodePicture;
 import io.stackctl.view.Pictures;
+import io.stackctl.view.ViewGuard;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,7 +52,8 @@ class LocalStateTest {
                     new Change.PutTask(cluster.task(service, 0, attempt + 1, IN)),
                     new Change.RemoveTask(cluster.task(service, 0, attempt, IN).key()));
             var state = nodeStates.state();
-            nodeStates = nodeStates.next(state.with(change).restoredAs(state.revision().next(), Instant.EPOCH), change, ViewGuard.NONE);
+            nodeStates = nodeStates.next(
+                    state.with(change).restoredAs(state.revision().next(), Instant.EPOCH), change, ViewGuard.NONE);
             all.add(kept(nodeStates.picture(NODE)));
         }
         return all;

@@ -140,7 +140,16 @@ public final class ProcessCluster implements AutoCloseable {
     }
 
     private Agent startAgent() throws IOException {
-        var started = new Agent(new Agent.Settings(WorkerFixture.OWNER, 1, formats, ""), new GrpcManagerLink(() -> link), bench.worker, bench.reporter, bench.engine, _ -> {}, Optional::empty, new LocalState(directory.resolve("agent/picture-" + ++agents)), new AgentWiring(DirectTransfers.none()));
+        var started = new Agent(
+                new Agent.Settings(WorkerFixture.OWNER, 1, formats, ""),
+                new GrpcManagerLink(() -> link),
+                bench.worker,
+                bench.reporter,
+                bench.engine,
+                _ -> {},
+                Optional::empty,
+                new LocalState(directory.resolve("agent/picture-" + ++agents)),
+                new AgentWiring(DirectTransfers.none()));
         started.start();
         return started;
     }

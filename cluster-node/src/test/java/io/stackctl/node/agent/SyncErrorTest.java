@@ -37,7 +37,16 @@ class SyncErrorTest {
             }
         };
         var disk = new LocalState(directory.resolve("agent/assignment"));
-        agent = new Agent(new Agent.Settings(WorkerFixture.OWNER, 1, LogFormat.HIGHEST, ""), manager, bench.worker, bench.reporter, bench.engine, plane, Optional::empty, disk, new AgentWiring(DirectTransfers.none()));
+        agent = new Agent(
+                new Agent.Settings(WorkerFixture.OWNER, 1, LogFormat.HIGHEST, ""),
+                manager,
+                bench.worker,
+                bench.reporter,
+                bench.engine,
+                plane,
+                Optional::empty,
+                disk,
+                new AgentWiring(DirectTransfers.none()));
         agent.start();
         Await.until(
                 "the session is open", LIMIT, () -> manager.received.stream().anyMatch(AgentMessage::hasHello));

@@ -1,6 +1,5 @@
 package io.stackctl.node.dataplane;
 
-import io.stackctl.view.ViewGuard;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.Change;
@@ -14,6 +13,7 @@ import io.stackctl.node.dataplane.tunnel.Inet;
 import io.stackctl.spec.Immutable;
 import io.stackctl.view.NodePicture;
 import io.stackctl.view.Pictures;
+import io.stackctl.view.ViewGuard;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;

@@ -1,6 +1,5 @@
 package io.stackctl.node.dataplane;
 
-import io.stackctl.view.ViewGuard;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.Attempts;
@@ -33,6 +32,7 @@ import io.stackctl.spec.Naming;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.view.NodePicture;
 import io.stackctl.view.Pictures;
+import io.stackctl.view.ViewGuard;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,5 @@
 package io.stackctl.node.store;
 
-import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.ClusterState;
@@ -12,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
@@ -39,7 +39,10 @@ class DamageTest {
     }
 
     private RaftStore store(Path raft, Recorder recorder, SnapshotRule rule) {
-        return new RaftStore(new RaftStore.Settings(raft, self(), List.of(self()), PeerChannels.NONE, rule, RaftStore.Sync.ALL), Optional.empty(), recorder);
+        return new RaftStore(
+                new RaftStore.Settings(raft, self(), List.of(self()), PeerChannels.NONE, rule, RaftStore.Sync.ALL),
+                Optional.empty(),
+                recorder);
     }
 
     private ClusterState write(Path raft, int count, SnapshotRule rule) throws Exception {

@@ -1,6 +1,5 @@
 package io.stackctl.node.store;
 
-import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.ClusterState;
@@ -9,6 +8,7 @@ import io.stackctl.node.store.transport.PeerChannels;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,13 +22,16 @@ class FullDiskTest {
     private Path directory;
 
     private RaftStore store(Path disk, Recorder recorder) {
-        return new RaftStore(new RaftStore.Settings(
+        return new RaftStore(
+                new RaftStore.Settings(
                         disk.resolve("raft"),
                         self,
                         List.of(self),
                         PeerChannels.NONE,
                         SnapshotRule.DEFAULT,
-                        RaftStore.Sync.ALL), Optional.empty(), recorder);
+                        RaftStore.Sync.ALL),
+                Optional.empty(),
+                recorder);
     }
 
     @Test

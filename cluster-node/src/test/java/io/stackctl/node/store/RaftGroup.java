@@ -109,7 +109,10 @@ final class RaftGroup implements AutoCloseable {
         var recorder = new Recorder();
         recorders.add(recorder);
         var paths = network.from(peer.node());
-        var store = new RaftStore(new RaftStore.Settings(disk.directory(), peer, initial, paths, rule, Sync.ALL, disk::awaitTurn), Optional.empty(), recorder);
+        var store = new RaftStore(
+                new RaftStore.Settings(disk.directory(), peer, initial, paths, rule, Sync.ALL, disk::awaitTurn),
+                Optional.empty(),
+                recorder);
         var control = governed ? Optional.of(control(peer, store, recorder, paths)) : Optional.<ControlPlane>empty();
         var member = new Member(peer, store, recorder, disk, control);
         members.put(peer.node(), member);

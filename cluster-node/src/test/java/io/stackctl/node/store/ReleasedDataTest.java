@@ -1,6 +1,5 @@
 package io.stackctl.node.store;
 
-import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.ClusterState;
@@ -10,6 +9,7 @@ import io.stackctl.fixtures.Commands;
 import io.stackctl.node.store.transport.PeerChannels;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;

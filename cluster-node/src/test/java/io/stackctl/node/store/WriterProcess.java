@@ -1,12 +1,12 @@
 package io.stackctl.node.store;
 
-import java.util.Optional;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.node.store.transport.PeerChannels;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A process that opens the store, prints what it found, and writes until it is killed. It prints one line per event:
@@ -31,7 +31,10 @@ final class WriterProcess {
             output.println("fatal " + cause.getMessage());
             Runtime.getRuntime().halt(3);
         };
-        var store = new RaftStore(new RaftStore.Settings(directory, self, List.of(self), PeerChannels.NONE, rule, sync), Optional.empty(), fatal);
+        var store = new RaftStore(
+                new RaftStore.Settings(directory, self, List.of(self), PeerChannels.NONE, rule, sync),
+                Optional.empty(),
+                fatal);
         try {
             store.start(recorder);
         } catch (StoreException refused) {

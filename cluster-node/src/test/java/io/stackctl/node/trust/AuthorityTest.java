@@ -28,7 +28,8 @@ class AuthorityTest {
 
     private NodeCertificate issued(Duration life) throws TrustException {
         var request = SigningRequest.create();
-        return request.withCertificate(authority.issue(request.encoded(), new Subject(NODE, Node.Role.WORKER, CLUSTER), life, now));
+        return request.withCertificate(
+                authority.issue(request.encoded(), new Subject(NODE, Node.Role.WORKER, CLUSTER), life, now));
     }
 
     /**
@@ -76,7 +77,8 @@ class AuthorityTest {
         var liar = new JcaPKCS10CertificationRequestBuilder(
                         new X500Principal("CN=other, OU=swarm-manager, O=elsewhere"), keys.getPublic())
                 .build(new JcaContentSignerBuilder("SHA256withECDSA").build(keys.getPrivate()));
-        var chain = authority.issue(liar.getEncoded(), new Subject(NODE, Node.Role.WORKER, CLUSTER), Trust.CERTIFICATE_LIFE, now);
+        var chain = authority.issue(
+                liar.getEncoded(), new Subject(NODE, Node.Role.WORKER, CLUSTER), Trust.CERTIFICATE_LIFE, now);
         assertThat(NodeCertificate.of(keys.getPrivate(), chain).subject())
                 .isEqualTo(new Subject(NODE, Node.Role.WORKER, CLUSTER));
     }
@@ -87,9 +89,14 @@ class AuthorityTest {
         var stolen = new JcaPKCS10CertificationRequestBuilder(new X500Principal("CN=x"), keys.getPublic())
                 .build(new JcaContentSignerBuilder("SHA256withECDSA")
                         .build(Signing.newKey().getPrivate()));
-        assertThatThrownBy(() -> authority.issue(stolen.getEncoded(), new Subject(NODE, Node.Role.WORKER, CLUSTER), Trust.CERTIFICATE_LIFE, now))
+        assertThatThrownBy(() -> authority.issue(
+                        stolen.getEncoded(), new Subject(NODE, Node.Role.WORKER, CLUSTER), Trust.CERTIFICATE_LIFE, now))
                 .isInstanceOf(TrustException.class);
-        assertThatThrownBy(() -> authority.issue(new byte[] {1, 2, 3}, new Subject(NODE, Node.Role.WORKER, CLUSTER), Trust.CERTIFICATE_LIFE, now))
+        assertThatThrownBy(() -> authority.issue(
+                        new byte[] {1, 2, 3},
+                        new Subject(NODE, Node.Role.WORKER, CLUSTER),
+                        Trust.CERTIFICATE_LIFE,
+                        now))
                 .isInstanceOf(TrustException.class);
     }
 
@@ -131,7 +138,8 @@ class AuthorityTest {
         var key = Pem.key(Pem.key(authority.keyBytes().toArray()));
         var own = Authority.of(authority.root(), key, now);
         var request = SigningRequest.create();
-        var chain = own.issue(request.encoded(), new Subject(NODE, Node.Role.WORKER, CLUSTER), Trust.CERTIFICATE_LIFE, now);
+        var chain =
+                own.issue(request.encoded(), new Subject(NODE, Node.Role.WORKER, CLUSTER), Trust.CERTIFICATE_LIFE, now);
         assertThat(request.withCertificate(chain).node()).isEqualTo(NODE);
     }
 

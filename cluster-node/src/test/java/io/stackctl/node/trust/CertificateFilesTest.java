@@ -23,7 +23,11 @@ class CertificateFilesTest {
         var now = Instant.now();
         var authority = Authority.create(now);
         var request = SigningRequest.create();
-        var chain = authority.issue(request.encoded(), new Subject(new NodeId("n1"), Node.Role.WORKER, new ClusterId("c1")), Trust.CERTIFICATE_LIFE, now);
+        var chain = authority.issue(
+                request.encoded(),
+                new Subject(new NodeId("n1"), Node.Role.WORKER, new ClusterId("c1")),
+                Trust.CERTIFICATE_LIFE,
+                now);
         return NodeCredentials.of(request.withCertificate(chain), authority.root());
     }
 

@@ -69,7 +69,11 @@ class DialerTest {
     private static NodeCredentials managerCredentials() throws Exception {
         var authority = Authority.create(Instant.now());
         var request = SigningRequest.create();
-        var chain = authority.issue(request.encoded(), new Subject(new NodeId("m1"), Node.Role.MANAGER, new ClusterId("c1")), Trust.CERTIFICATE_LIFE, Instant.now());
+        var chain = authority.issue(
+                request.encoded(),
+                new Subject(new NodeId("m1"), Node.Role.MANAGER, new ClusterId("c1")),
+                Trust.CERTIFICATE_LIFE,
+                Instant.now());
         return NodeCredentials.of(
                 request.withCertificate(chain),
                 authority.trust(Trust.CERTIFICATE_LIFE).root());

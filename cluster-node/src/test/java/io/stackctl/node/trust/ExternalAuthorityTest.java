@@ -50,7 +50,11 @@ class ExternalAuthorityTest {
         // Node IDs become subject alternative names, so a node certificate from the same root works as the server's
         // certificate.
         var request = SigningRequest.create();
-        var own = request.withCertificate(root.issue(request.encoded(), new Subject(new NodeId(HOST), Node.Role.MANAGER, CLUSTER), Trust.CERTIFICATE_LIFE, now));
+        var own = request.withCertificate(root.issue(
+                request.encoded(),
+                new Subject(new NodeId(HOST), Node.Role.MANAGER, CLUSTER),
+                Trust.CERTIFICATE_LIFE,
+                now));
         var tls = SSLContext.getInstance("TLS");
         tls.init(new KeyManager[] {new NodeKeys(own)}, null, null);
         server = HttpsServer.create(new InetSocketAddress(InetAddress.getByName(HOST), 0), 0);
@@ -137,9 +141,14 @@ class ExternalAuthorityTest {
         var unknown = Authority.create(now);
         var wrong = Map.<String, Answering>of(
                 "does not match the request",
-                requested -> root.issue(requested, new Subject(new NodeId("other"), Node.Role.MANAGER, CLUSTER), Trust.CERTIFICATE_LIFE, now),
+                requested -> root.issue(
+                        requested,
+                        new Subject(new NodeId("other"), Node.Role.MANAGER, CLUSTER),
+                        Trust.CERTIFICATE_LIFE,
+                        now),
                 "does not chain to the swarm's root",
-                requested -> unknown.issue(requested, new Subject(NODE, Node.Role.MANAGER, CLUSTER), Trust.CERTIFICATE_LIFE, now),
+                requested -> unknown.issue(
+                        requested, new Subject(NODE, Node.Role.MANAGER, CLUSTER), Trust.CERTIFICATE_LIFE, now),
                 "not today",
                 _ -> {
                     throw new TrustException("not today");

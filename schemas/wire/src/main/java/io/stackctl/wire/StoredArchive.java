@@ -6,6 +6,7 @@ import io.stackctl.spec.archive.ArchiveConfigs;
 import io.stackctl.spec.archive.ArchiveEntry;
 import io.stackctl.spec.archive.InvalidArchive;
 import io.stackctl.spec.archive.Manifest;
+import io.stackctl.text.Sha256;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -70,7 +71,7 @@ public final class StoredArchive {
     public static StoredArchive of(Manifest manifest, Sources sources) throws IOException {
         var layers = new ArrayList<String>();
         for (var files : filesByLayer(manifest)) {
-            var hash = ImageConfig.newDigest();
+            var hash = Sha256.newDigest();
             try (var layer = encrypted(files, sources);
                     var sink = new DigestOutputStream(OutputStream.nullOutputStream(), hash)) {
                 layer.transferTo(sink);
@@ -199,7 +200,7 @@ public final class StoredArchive {
     }
 
     private static Cipher cipher(List<ArchiveEntry.Regular> files) {
-        var key = ImageConfig.newDigest();
+        var key = Sha256.newDigest();
         key.update("stackctl layer key\n".getBytes(StandardCharsets.US_ASCII));
         files.forEach(file -> key.update(file.digest().getBytes(StandardCharsets.US_ASCII)));
         try {

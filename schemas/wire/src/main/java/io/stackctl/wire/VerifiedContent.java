@@ -1,6 +1,7 @@
 package io.stackctl.wire;
 
 import io.stackctl.spec.archive.ArchiveEntry;
+import io.stackctl.text.Sha256;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,7 +16,7 @@ import java.util.zip.ZipException;
 final class VerifiedContent extends InputStream {
     private final InputStream source;
     private final ArchiveEntry.Regular file;
-    private final MessageDigest hash = ImageConfig.newDigest();
+    private final MessageDigest hash = Sha256.newDigest();
     private int remaining;
     private boolean verified;
 

@@ -1,6 +1,5 @@
 package io.stackctl.wire;
 
-import io.stackctl.view.ViewGuard;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.Change;
@@ -10,6 +9,7 @@ import io.stackctl.cluster.Serving;
 import io.stackctl.fixtures.LargeCluster;
 import io.stackctl.view.PictureDelta;
 import io.stackctl.view.Pictures;
+import io.stackctl.view.ViewGuard;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;

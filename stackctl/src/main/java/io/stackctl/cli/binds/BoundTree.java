@@ -6,8 +6,8 @@ import io.stackctl.spec.ContentVersion;
 import io.stackctl.spec.archive.ArchiveEntry;
 import io.stackctl.spec.archive.ArchiveLimits;
 import io.stackctl.spec.archive.Manifest;
+import io.stackctl.text.Sha256;
 import io.stackctl.wire.ArchiveCodec;
-import io.stackctl.wire.ImageConfig;
 import io.stackctl.wire.StoredArchive;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -349,7 +349,7 @@ final class BoundTree {
         var all = entriesWithKeptFiles();
         long remaining = ArchiveLimits.STORED_BYTES;
         for (var file : files.entrySet()) {
-            var hash = ImageConfig.newDigest();
+            var hash = Sha256.newDigest();
             try (var in = Files.newInputStream(file.getValue(), LinkOption.NOFOLLOW_LINKS);
                     var sink = new DigestOutputStream(OutputStream.nullOutputStream(), hash)) {
                 long size = bytes > ArchiveLimits.STORED_BYTES ? bytes : in.transferTo(sink);

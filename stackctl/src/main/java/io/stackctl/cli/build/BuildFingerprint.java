@@ -4,6 +4,7 @@ import io.stackctl.compose.model.Build;
 import io.stackctl.compose.model.ComposeFile;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.StackSpec;
+import io.stackctl.text.Sha256;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -11,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
@@ -34,7 +34,7 @@ public final class BuildFingerprint {
     private static final Pattern ENV_FILE = Pattern.compile("\\.env(\\..*)?|.*\\.env");
 
     private final List<Path> secretFiles;
-    private final MessageDigest digest = sha256();
+    private final MessageDigest digest = Sha256.newDigest();
     private int entries;
     private long bytes;
 
@@ -173,13 +173,5 @@ public final class BuildFingerprint {
 
     private void add(String text) {
         digest.update((text + "\0").getBytes(StandardCharsets.UTF_8));
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-256 is not available in this Java runtime", e);
-        }
     }
 }

@@ -15,6 +15,7 @@ import io.stackctl.cli.client.connection.HostAddress;
 import io.stackctl.cli.client.connection.Limits;
 import io.stackctl.cli.client.connection.ManagerTrust;
 import io.stackctl.cli.client.connection.TcpConnection;
+import io.stackctl.text.Sha256;
 import io.stackctl.wire.proto.CertificateAuthorityGrpc;
 import io.stackctl.wire.proto.ExchangeTokenRequest;
 import io.stackctl.wire.proto.GetRootCertificateReply;
@@ -22,14 +23,11 @@ import io.stackctl.wire.proto.GetRootCertificateRequest;
 import io.stackctl.wire.proto.TokenExchangeGrpc;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
@@ -44,14 +42,7 @@ public final class TokenLogin {
 
     /** Returns the digest of a root certificate's PEM, as {@code sha256:HEX}. */
     public static String digest(String root) {
-        try {
-            return "sha256:"
-                    + HexFormat.of()
-                            .formatHex(
-                                    MessageDigest.getInstance("SHA-256").digest(root.getBytes(StandardCharsets.UTF_8)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
+        return "sha256:" + Sha256.hex(root.getBytes(StandardCharsets.UTF_8));
     }
 
     /** {@code rule} names the trust rule to use, or is empty to let the manager choose one. */

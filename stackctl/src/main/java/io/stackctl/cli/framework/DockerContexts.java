@@ -1,5 +1,6 @@
 package io.stackctl.cli.framework;
 
+import io.stackctl.text.Sha256;
 import io.stackctl.yaml.ScalarValue;
 import io.stackctl.yaml.Yaml;
 import io.stackctl.yaml.YamlReader;
@@ -7,8 +8,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +22,7 @@ final class DockerContexts {
         var configured = environment.getOrDefault("DOCKER_CONFIG", "");
         var directory = configured.isEmpty() ? environment.getOrDefault("HOME", "") + "/.docker" : configured;
         try {
-            var id = MessageDigest.getInstance("SHA-256").digest(name.getBytes(StandardCharsets.UTF_8));
+            var id = Sha256.of(name.getBytes(StandardCharsets.UTF_8));
             var file = Path.of(directory, "contexts", "meta", HexFormat.of().formatHex(id), "meta.json");
             Optional<Yaml> value =
                     YamlReader.read(0, "json", Files.readAllBytes(file)).root();
@@ -37,8 +36,6 @@ final class DockerContexts {
                             : Optional.empty());
         } catch (IOException _) {
             return Optional.empty();
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("every JVM has SHA-256", impossible);
         }
     }
 }

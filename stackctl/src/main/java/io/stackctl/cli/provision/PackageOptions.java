@@ -2,14 +2,13 @@ package io.stackctl.cli.provision;
 
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.framework.FileErrors;
+import io.stackctl.text.Sha256;
 import io.stackctl.wire.Build;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.DigestInputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -163,7 +162,7 @@ public final class PackageOptions {
     }
 
     private PackageFile verify(Path file) throws CommandException {
-        try (var content = new DigestInputStream(Files.newInputStream(file), MessageDigest.getInstance("SHA-256"))) {
+        try (var content = new DigestInputStream(Files.newInputStream(file), Sha256.newDigest())) {
             var carried = carried();
             boolean isCarried = carried.isPresent() && Files.isSameFile(file, carried.get());
             var expected = expectedChecksum(file, isCarried);
@@ -176,8 +175,6 @@ public final class PackageOptions {
             return new PackageFile(file, version(file).orElseThrow(), actual, PackageNeeds.read(file), isCarried);
         } catch (IOException failure) {
             throw CommandException.error("cannot verify " + file + ": " + FileErrors.reason(failure));
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("every Java runtime has SHA-256", impossible);
         }
     }
 

@@ -1,6 +1,5 @@
 package io.stackctl.simulation.engine;
 
-import io.stackctl.view.ViewGuard;
 import io.stackctl.cluster.Applied;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterSettings;
@@ -21,6 +20,7 @@ import io.stackctl.simulation.invariant.Invariants;
 import io.stackctl.simulation.invariant.Violation;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.view.Pictures;
+import io.stackctl.view.ViewGuard;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,6 +1,5 @@
 package io.stackctl.simulation.invariant;
 
-import io.stackctl.view.ViewGuard;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.NetworkId;
 import io.stackctl.cluster.NodeId;
@@ -14,6 +13,7 @@ import io.stackctl.view.LastChanges;
 import io.stackctl.view.NodePicture;
 import io.stackctl.view.PictureDelta;
 import io.stackctl.view.Pictures;
+import io.stackctl.view.ViewGuard;
 import io.stackctl.wire.DecodeException;
 import io.stackctl.wire.DesiredNodeStateCodec;
 import io.stackctl.wire.FieldFormats;
@@ -103,7 +103,8 @@ public final class DesiredStateConsistent implements Invariant {
 
     /** An agent that supports only format 1 gets the same DNS names and the same backends for each published port. */
     private void sendOlder(NodeId node, Optional<NodePicture> before, NodePicture nodeState) throws DecodeException {
-        var message = before.map(old -> DesiredNodeStateCodec.toMessage(PictureDelta.between(old, nodeState, Comparisons.UNCACHED)))
+        var message = before.map(old ->
+                        DesiredNodeStateCodec.toMessage(PictureDelta.between(old, nodeState, Comparisons.UNCACHED)))
                 .orElseGet(() -> DesiredNodeStateCodec.toMessage(nodeState))
                 .setRevision(nodeState.revision().value())
                 .build();

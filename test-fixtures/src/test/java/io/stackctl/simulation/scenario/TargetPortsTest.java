@@ -1,6 +1,5 @@
 package io.stackctl.simulation.scenario;
 
-import io.stackctl.view.ViewGuard;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.Change;
@@ -36,6 +35,7 @@ import io.stackctl.spec.copy.ContainerSpecCopy;
 import io.stackctl.spec.copy.ServiceSpecCopy;
 import io.stackctl.view.Frontend;
 import io.stackctl.view.Pictures;
+import io.stackctl.view.ViewGuard;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

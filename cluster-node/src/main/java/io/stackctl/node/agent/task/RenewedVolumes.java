@@ -7,13 +7,12 @@ import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.ContainerSpec;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.SlotVolumeNames;
+import io.stackctl.text.Sha256;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
@@ -60,13 +59,8 @@ final class RenewedVolumes {
                         + file.version().map(version -> version.value()).orElse(file.name()))
                 .sorted()
                 .forEach(parts::add);
-        try {
-            byte[] digest = MessageDigest.getInstance("SHA-256")
-                    .digest(String.join("\0", parts).getBytes(StandardCharsets.UTF_8));
-            return HexFormat.of().formatHex(digest).substring(0, SlotVolumeNames.RELEASE_DIGITS);
-        } catch (NoSuchAlgorithmException missing) {
-            throw new IllegalStateException("every JDK has SHA-256", missing);
-        }
+        byte[] digest = Sha256.of(String.join("\0", parts).getBytes(StandardCharsets.UTF_8));
+        return HexFormat.of().formatHex(digest).substring(0, SlotVolumeNames.RELEASE_DIGITS);
     }
 
     /** Whether a task has changed the volume. True if that is unknown. */

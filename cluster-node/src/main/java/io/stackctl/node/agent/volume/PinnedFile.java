@@ -3,14 +3,13 @@ package io.stackctl.node.agent.volume;
 import io.stackctl.node.io.Libc;
 import io.stackctl.node.io.Libc.Function;
 import io.stackctl.spec.archive.ArchiveEntry;
+import io.stackctl.text.Sha256;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.security.DigestOutputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -161,12 +160,9 @@ public final class PinnedFile implements AutoCloseable {
     /** The SHA-256 of a regular file, as a manifest records it. */
     String digest() throws IOException {
         try (var in = Files.newInputStream(path());
-                var out =
-                        new DigestOutputStream(OutputStream.nullOutputStream(), MessageDigest.getInstance("SHA-256"))) {
+                var out = new DigestOutputStream(OutputStream.nullOutputStream(), Sha256.newDigest())) {
             in.transferTo(out);
             return HexFormat.of().formatHex(out.getMessageDigest().digest());
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
         }
     }
 

@@ -19,13 +19,12 @@ import io.stackctl.node.control.rpc.Replies;
 import io.stackctl.node.trust.Caller;
 import io.stackctl.node.trust.JoinToken;
 import io.stackctl.node.trust.Principal;
+import io.stackctl.text.Sha256;
 import io.stackctl.wire.TrustCodec;
 import io.stackctl.wire.proto.ExchangeTokenRequest;
 import io.stackctl.wire.proto.IssueClientCertificateReply;
 import io.stackctl.wire.proto.TokenExchangeGrpc;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.InstantSource;
 import java.util.Collections;
 import java.util.HexFormat;
@@ -180,14 +179,6 @@ public final class TokenExchangeService extends TokenExchangeGrpc.TokenExchangeI
     }
 
     private static String digest(String text) {
-        try {
-            return HexFormat.of()
-                    .formatHex(
-                            MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8)),
-                            0,
-                            DIGEST_BYTES);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
+        return HexFormat.of().formatHex(Sha256.of(text.getBytes(StandardCharsets.UTF_8)), 0, DIGEST_BYTES);
     }
 }

@@ -2,9 +2,9 @@ package io.stackctl.node.control.request;
 
 import io.stackctl.cluster.Bytes;
 import io.stackctl.spec.ContentVersion;
+import io.stackctl.text.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -52,12 +52,7 @@ public final class ContentVault {
     }
 
     public static ContentVersion configVersion(byte[] content) {
-        try {
-            return new ContentVersion(HexFormat.of()
-                    .formatHex(MessageDigest.getInstance("SHA-256").digest(content)));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
+        return new ContentVersion(Sha256.hex(content));
     }
 
     public Bytes seal(String name, byte[] content) {

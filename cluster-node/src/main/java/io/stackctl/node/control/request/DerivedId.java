@@ -3,10 +3,9 @@ package io.stackctl.node.control.request;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.text.Sha256;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 
 /**
@@ -27,13 +26,8 @@ public final class DerivedId {
                     .asException();
         }
         var cluster = state.settings().id().orElseThrow().value();
-        try {
-            var digest = MessageDigest.getInstance("SHA-256")
-                    .digest((cluster + "\n" + requestId).getBytes(StandardCharsets.UTF_8));
-            var digits = new BigInteger(1, Arrays.copyOf(digest, BYTES)).toString(RADIX);
-            return "0".repeat(LENGTH - digits.length()) + digits;
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
+        var digest = Sha256.of((cluster + "\n" + requestId).getBytes(StandardCharsets.UTF_8));
+        var digits = new BigInteger(1, Arrays.copyOf(digest, BYTES)).toString(RADIX);
+        return "0".repeat(LENGTH - digits.length()) + digits;
     }
 }

@@ -1,9 +1,8 @@
 package io.stackctl.node.docker.network;
 
 import io.stackctl.cluster.NetworkId;
+import io.stackctl.text.Sha256;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /** Derives the interface names of a network, which are the same on every node. */
@@ -20,12 +19,7 @@ public final class Bridge {
 
     /** Returns a hash of the network ID for use in interface names. */
     public static String hash(NetworkId network) {
-        try {
-            var hash =
-                    MessageDigest.getInstance("SHA-256").digest(network.value().getBytes(StandardCharsets.UTF_8));
-            return HexFormat.of().formatHex(hash, 0, HASH_BYTES);
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException(impossible);
-        }
+        var hash = Sha256.of(network.value().getBytes(StandardCharsets.UTF_8));
+        return HexFormat.of().formatHex(hash, 0, HASH_BYTES);
     }
 }

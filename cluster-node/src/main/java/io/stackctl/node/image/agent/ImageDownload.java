@@ -7,10 +7,10 @@ import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.StoredImage;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.docker.RuntimeFailure.Kind;
+import io.stackctl.text.Sha256;
 import io.stackctl.wire.BlobChunks;
 import io.stackctl.wire.DecodeException;
 import io.stackctl.wire.ImageCodec;
-import io.stackctl.wire.ImageConfig;
 import io.stackctl.wire.proto.BlobChunk;
 import io.stackctl.wire.proto.ImageSourceGrpc;
 import io.stackctl.wire.proto.NodeImageRequest;
@@ -52,7 +52,7 @@ final class ImageDownload {
 
     /** Writes a blob, and fails afterwards if it does not match its digest. */
     void copy(StoredImage.Blob blob, OutputStream target) throws IOException, RuntimeFailure, InterruptedException {
-        var hash = ImageConfig.newDigest();
+        var hash = Sha256.newDigest();
         long timeoutNanos = LoadLimits.RESPONSE_TIMEOUT.toNanos();
         long offset = 0;
         lastProgress = System.nanoTime();

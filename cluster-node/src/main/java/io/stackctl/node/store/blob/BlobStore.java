@@ -2,6 +2,7 @@ package io.stackctl.node.store.blob;
 
 import io.stackctl.node.store.DurableFiles;
 import io.stackctl.node.store.blob.BlobRefusal.Kind;
+import io.stackctl.text.Sha256;
 import io.stackctl.wire.BlobChunks;
 import io.stackctl.wire.ImageConfig;
 import java.io.BufferedInputStream;
@@ -161,7 +162,7 @@ public final class BlobStore {
      * @return false if the sink stopped the read
      */
     public boolean read(String digest, long offset, Sink sink) throws IOException, InterruptedException {
-        MessageDigest hash = ImageConfig.newDigest();
+        MessageDigest hash = Sha256.newDigest();
         try (FileChannel file = FileChannel.open(file(digest))) {
             InputStream input = Channels.newInputStream(file.position(offset));
             var buffer = new byte[BlobChunks.MAX_CHUNK_BYTES];

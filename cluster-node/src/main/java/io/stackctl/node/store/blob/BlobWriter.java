@@ -1,7 +1,7 @@
 package io.stackctl.node.store.blob;
 
 import io.stackctl.node.store.blob.BlobRefusal.Kind;
-import io.stackctl.wire.ImageConfig;
+import io.stackctl.text.Sha256;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
@@ -18,7 +18,7 @@ public final class BlobWriter implements AutoCloseable {
     private final BlobStore store;
     private final String digest;
     private final FileChannel file;
-    private final MessageDigest hash = ImageConfig.newDigest();
+    private final MessageDigest hash = Sha256.newDigest();
     private final ReentrantLock lock = new ReentrantLock();
     private volatile long lastWrite = System.nanoTime();
     private boolean hashed;

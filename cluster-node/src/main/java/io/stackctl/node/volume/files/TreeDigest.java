@@ -1,5 +1,6 @@
 package io.stackctl.node.volume.files;
 
+import io.stackctl.text.Sha256;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.ByteBuffer;
@@ -11,7 +12,6 @@ import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 
 /**
  * A digest of the names, types, modes, owners, sizes and link targets below a directory. The hashes of the entries are
@@ -29,11 +29,7 @@ public final class TreeDigest extends SimpleFileVisitor<Path> {
 
     private TreeDigest(int prefixLength) {
         this.prefixLength = prefixLength;
-        try {
-            this.hash = MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException required) {
-            throw new IllegalStateException(required);
-        }
+        this.hash = Sha256.newDigest();
     }
 
     /** For a caller that walks the tree itself, and calls {@link #add}. */

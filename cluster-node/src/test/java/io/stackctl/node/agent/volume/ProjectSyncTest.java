@@ -1,6 +1,5 @@
 package io.stackctl.node.agent.volume;
 
-import io.stackctl.wire.StoredArchive;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,6 +7,7 @@ import io.stackctl.spec.archive.ArchiveEntry;
 import io.stackctl.spec.archive.InvalidArchive;
 import io.stackctl.spec.archive.Manifest;
 import io.stackctl.wire.ArchiveCodec;
+import io.stackctl.wire.StoredArchive;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

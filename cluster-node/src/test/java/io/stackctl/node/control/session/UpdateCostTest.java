@@ -1,6 +1,5 @@
 package io.stackctl.node.control.session;
 
-import io.stackctl.view.ViewGuard;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
@@ -16,6 +15,7 @@ import io.stackctl.node.store.LogFormat;
 import io.stackctl.reconcile.Tick;
 import io.stackctl.view.Comparisons;
 import io.stackctl.view.Pictures;
+import io.stackctl.view.ViewGuard;
 import io.stackctl.wire.DecodeException;
 import io.stackctl.wire.DesiredNodeStateCodec;
 import java.lang.management.ManagementFactory;

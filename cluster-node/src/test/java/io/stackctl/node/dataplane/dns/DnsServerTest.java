@@ -78,13 +78,16 @@ final class DnsServerTest {
     }
 
     private void start(Duration upstreamTimeout, int queriesInFlight) {
-        server = new DnsServer(loops, new DnsSettings(
+        server = new DnsServer(
+                loops,
+                new DnsSettings(
                         directory.resolve("resolv.conf"),
                         port,
                         upstreamPort,
                         upstreamTimeout,
                         upstreamTimeout,
-                        queriesInFlight), List::of);
+                        queriesInFlight),
+                List::of);
         assertThat(server.listenOn(Set.of(GATEWAY))).isEmpty();
         server.use(TABLE);
     }

@@ -1,6 +1,5 @@
 package io.stackctl.node.docker.mount;
 
-import io.stackctl.wire.StoredArchive;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -18,6 +17,7 @@ import io.stackctl.view.AssignedFile;
 import io.stackctl.view.AssignedFile.ContentKey;
 import io.stackctl.view.AssignedFile.Kind;
 import io.stackctl.wire.ArchiveCodec;
+import io.stackctl.wire.StoredArchive;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -59,7 +59,12 @@ class SecretFilesTest {
     void onlyTheDaemonsUserEntersTheDirectoryOfATask() throws IOException, RuntimeFailure {
         var files = SecretFiles.open(directory, new FakeMemoryMount());
 
-        files.place("t1", List.of(file("password", "0400")), Optional.of("nameserver 10.0.0.1\n"), _ -> content(), StoredArchive.Layers.NONE);
+        files.place(
+                "t1",
+                List.of(file("password", "0400")),
+                Optional.of("nameserver 10.0.0.1\n"),
+                _ -> content(),
+                StoredArchive.Layers.NONE);
 
         assertThat(Files.getAttribute(directory, "unix:mode")).isEqualTo(0040700);
         assertThat(Files.getAttribute(directory.resolve("t1"), "unix:mode")).isEqualTo(0040700);
@@ -85,8 +90,12 @@ class SecretFilesTest {
         var files = SecretFiles.open(directory, new FakeMemoryMount());
         var reference = new FileReference("password", Optional.empty(), "password", "www-data", "0", 0400);
 
-        assertThatThrownBy(() ->
-                        files.place("t1", List.of(new AssignedFile(KEY, reference)), Optional.empty(), _ -> content(), StoredArchive.Layers.NONE))
+        assertThatThrownBy(() -> files.place(
+                        "t1",
+                        List.of(new AssignedFile(KEY, reference)),
+                        Optional.empty(),
+                        _ -> content(),
+                        StoredArchive.Layers.NONE))
                 .isInstanceOf(RuntimeFailure.class)
                 .hasMessage("the uid of a secret or config must be a number: www-data");
     }
@@ -94,7 +103,8 @@ class SecretFilesTest {
     @Test
     void removalLeavesNothingAndMayBeRepeated() throws IOException, RuntimeFailure {
         var files = SecretFiles.open(directory, new FakeMemoryMount());
-        files.place("t1", List.of(file("password", "0400")), Optional.empty(), _ -> content(), StoredArchive.Layers.NONE);
+        files.place(
+                "t1", List.of(file("password", "0400")), Optional.empty(), _ -> content(), StoredArchive.Layers.NONE);
 
         files.remove("t1");
         files.remove("t1");
@@ -120,9 +130,11 @@ class SecretFilesTest {
     void anArchiveIsUnpackedOnItsOwnFileSystemAndRemovedWithoutFollowingLinks() throws IOException, RuntimeFailure {
         var memory = new FakeMemoryMount();
         var files = SecretFiles.open(directory, memory);
-        files.place("t2", List.of(file("password", "0400")), Optional.empty(), _ -> content(), StoredArchive.Layers.NONE);
+        files.place(
+                "t2", List.of(file("password", "0400")), Optional.empty(), _ -> content(), StoredArchive.Layers.NONE);
 
-        var placed = files.place("t1", List.of(archive()), Optional.empty(), _ -> archiveWithLink("target"), StoredArchive.Layers.NONE);
+        var placed = files.place(
+                "t1", List.of(archive()), Optional.empty(), _ -> archiveWithLink("target"), StoredArchive.Layers.NONE);
 
         var root = directory.resolve("t1/0/content");
         assertThat(placed).isEqualTo(new PlacementResult.Ready(List.of(new FileBind(root, "/conf", false))));
@@ -142,7 +154,12 @@ class SecretFilesTest {
     void anArchiveWithALinkThatLeavesItIsRefused() throws IOException {
         var files = SecretFiles.open(directory, new FakeMemoryMount());
 
-        assertThatThrownBy(() -> files.place("t1", List.of(archive()), Optional.empty(), _ -> archiveWithLink("../t2"), StoredArchive.Layers.NONE))
+        assertThatThrownBy(() -> files.place(
+                        "t1",
+                        List.of(archive()),
+                        Optional.empty(),
+                        _ -> archiveWithLink("../t2"),
+                        StoredArchive.Layers.NONE))
                 .isInstanceOf(RuntimeFailure.class)
                 .hasMessage("cannot unpack config /conf: the link ./link leaves the archive");
         assertThat(directory.resolve("t1/0")).isEmptyDirectory();

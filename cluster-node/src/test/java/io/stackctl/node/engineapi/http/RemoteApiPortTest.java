@@ -1,6 +1,5 @@
 package io.stackctl.node.engineapi.http;
 
-import io.stackctl.node.trust.Subject;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -18,6 +17,7 @@ import io.stackctl.node.trust.DockerApiGate;
 import io.stackctl.node.trust.DockerApiServerSubject;
 import io.stackctl.node.trust.NodeCredentials;
 import io.stackctl.node.trust.SigningRequest;
+import io.stackctl.node.trust.Subject;
 import io.stackctl.node.trust.TrustException;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Platform;
@@ -125,7 +125,11 @@ final class RemoteApiPortTest {
 
     private NodeCredentials credentials() throws TrustException {
         var request = SigningRequest.create();
-        var chain = authority.issue(request.encoded(), new Subject(MANAGER, Node.Role.MANAGER, CLUSTER), Trust.CERTIFICATE_LIFE, Instant.now());
+        var chain = authority.issue(
+                request.encoded(),
+                new Subject(MANAGER, Node.Role.MANAGER, CLUSTER),
+                Trust.CERTIFICATE_LIFE,
+                Instant.now());
         return NodeCredentials.of(request.withCertificate(chain), root);
     }
 

@@ -1,6 +1,5 @@
 package io.stackctl.node.engineapi.swarm;
 
-import io.stackctl.view.ViewGuard;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -30,6 +29,7 @@ import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.project.ProjectLifecycle;
 import io.stackctl.view.Pictures;
 import io.stackctl.view.TaskAssignment;
+import io.stackctl.view.ViewGuard;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -62,8 +62,10 @@ class ContainerNamesTest {
 
         var both = with(alone.state(), STAGING);
         var staging = both.services().get(new ServiceId("staging_db")).orElseThrow();
-        var shared =
-                alone.next(both, List.of(new Change.PutSpec(staging.spec(), STAGING), new Change.PutService(staging)), ViewGuard.NONE);
+        var shared = alone.next(
+                both,
+                List.of(new Change.PutSpec(staging.spec(), STAGING), new Change.PutService(staging)),
+                ViewGuard.NONE);
         assertThatThrownBy(() -> checkOnWorker(shared, "postgres")).hasMessageContaining("prod_db, staging_db");
         assertThatThrownBy(() -> checkOnWorker(Pictures.of(both), "postgres"))
                 .hasMessageContaining("prod_db, staging_db");

@@ -1,6 +1,5 @@
 package io.stackctl.node.member.peer;
 
-import io.stackctl.node.trust.Subject;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.Channel;
@@ -20,6 +19,7 @@ import io.stackctl.node.trust.NodeCredentials;
 import io.stackctl.node.trust.NodePort;
 import io.stackctl.node.trust.PeerAddress;
 import io.stackctl.node.trust.SigningRequest;
+import io.stackctl.node.trust.Subject;
 import io.stackctl.node.trust.TrustException;
 import io.stackctl.wire.proto.MembershipUpdate;
 import java.io.IOException;
@@ -87,7 +87,11 @@ class KnownManagersTest {
         try {
             var authority = Authority.create(Instant.now());
             var request = SigningRequest.create();
-            var chain = authority.issue(request.encoded(), new Subject(SELF, Node.Role.MANAGER, new ClusterId("c1")), Trust.CERTIFICATE_LIFE, Instant.now());
+            var chain = authority.issue(
+                    request.encoded(),
+                    new Subject(SELF, Node.Role.MANAGER, new ClusterId("c1")),
+                    Trust.CERTIFICATE_LIFE,
+                    Instant.now());
             return NodeCredentials.of(
                     request.withCertificate(chain),
                     authority.trust(Trust.CERTIFICATE_LIFE).root());

@@ -1,6 +1,5 @@
 package io.stackctl.node.member.peer;
 
-import io.stackctl.node.trust.Subject;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.Context;
@@ -17,6 +16,7 @@ import io.stackctl.node.trust.Dialer;
 import io.stackctl.node.trust.NodeCredentials;
 import io.stackctl.node.trust.PeerAddress;
 import io.stackctl.node.trust.SigningRequest;
+import io.stackctl.node.trust.Subject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -86,7 +86,11 @@ class ManagerPeerChannelsTest {
     void aManagerThatStartsFindsTheOthersBeforeItKnowsAnyState() throws Exception {
         var authority = Authority.create(Instant.now());
         var request = SigningRequest.create();
-        var chain = authority.issue(request.encoded(), new Subject(SELF, Node.Role.MANAGER, CLUSTER), Trust.CERTIFICATE_LIFE, Instant.now());
+        var chain = authority.issue(
+                request.encoded(),
+                new Subject(SELF, Node.Role.MANAGER, CLUSTER),
+                Trust.CERTIFICATE_LIFE,
+                Instant.now());
         var own = NodeCredentials.of(
                 request.withCertificate(chain),
                 authority.trust(Trust.CERTIFICATE_LIFE).root());

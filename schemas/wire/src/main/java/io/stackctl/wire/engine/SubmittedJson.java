@@ -8,9 +8,8 @@ import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.SubmittedForm;
 import io.stackctl.template.Json;
 import io.stackctl.template.Value;
+import io.stackctl.text.Sha256;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -259,12 +258,7 @@ public final class SubmittedJson {
         if (value == null) {
             return "";
         }
-        try {
-            var hash = MessageDigest.getInstance("SHA-256")
-                    .digest(Json.compact(value).getBytes(StandardCharsets.UTF_8));
-            return Base64.getUrlEncoder().encodeToString(hash).substring(0, DIGEST_LENGTH);
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException(impossible);
-        }
+        var hash = Sha256.of(Json.compact(value).getBytes(StandardCharsets.UTF_8));
+        return Base64.getUrlEncoder().encodeToString(hash).substring(0, DIGEST_LENGTH);
     }
 }

@@ -1,6 +1,5 @@
 package io.stackctl.node.backup.agent;
 
-import io.stackctl.wire.StoredArchive;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
@@ -32,6 +31,7 @@ import io.stackctl.spec.archive.ArchiveEntry;
 import io.stackctl.spec.archive.Manifest;
 import io.stackctl.volume.VolumeCondition;
 import io.stackctl.wire.ArchiveCodec;
+import io.stackctl.wire.StoredArchive;
 import io.stackctl.wire.proto.BackupResult;
 import io.stackctl.wire.proto.DumpBackup;
 import io.stackctl.wire.proto.ExecInput;
@@ -264,7 +264,11 @@ class BackupCommandsTest {
                 new ArchiveEntry.Directory(".", 0755),
                 new ArchiveEntry.Regular("./file", 0644, 1, ArchiveCodec.digest(content))));
         try (var root = PinnedFile.of(data(volume + "/_data"))) {
-            ProjectSync.apply(new VolumeWriter(root), ArchiveCodec.pack(manifest, List.of(content)), StoredArchive.Layers.NONE, new PinnedFile.Owner(0, 0));
+            ProjectSync.apply(
+                    new VolumeWriter(root),
+                    ArchiveCodec.pack(manifest, List.of(content)),
+                    StoredArchive.Layers.NONE,
+                    new PinnedFile.Owner(0, 0));
         }
     }
 
