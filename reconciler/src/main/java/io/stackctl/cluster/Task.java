@@ -3,6 +3,7 @@ package io.stackctl.cluster;
 import io.stackctl.cluster.copy.TaskCopy;
 import io.stackctl.cluster.reason.TaskError;
 import io.stackctl.cluster.reason.WaitReason;
+import io.stackctl.spec.ServiceSpec;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -239,6 +240,11 @@ public record Task(
                         && reported.activity().passedCheck()
                                 == status.activity().passedCheck();
         return sameChecks ? Optional.empty() : Optional.of(reporting(reported.withTime(status.at())));
+    }
+
+    /** Whether the task is known to have a health check: {@code own}, its spec, declares one, or it has passed its image's. */
+    public boolean hasHealthCheck(ServiceSpec own) {
+        return own.container().declaresHealthCheck() || status.activity().passedCheck();
     }
 
     /** Returns a copy that may start only after the given predecessor has ended. */

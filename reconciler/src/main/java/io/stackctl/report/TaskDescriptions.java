@@ -7,7 +7,6 @@ import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.TaskError;
 import io.stackctl.cluster.reason.WaitReason;
-import io.stackctl.spec.Healthcheck;
 import io.stackctl.text.BriefDuration;
 import java.time.Duration;
 import java.time.Instant;
@@ -37,12 +36,7 @@ public final class TaskDescriptions {
     }
 
     public static boolean hasHealthcheck(ServiceState service) {
-        return service.spec()
-                .container()
-                .healthcheck()
-                .filter(check -> !check.disabled() && !check.test().isEmpty())
-                .map(Healthcheck::test)
-                .isPresent();
+        return service.spec().container().declaresHealthCheck();
     }
 
     /** Returns the task's state in a few words. */

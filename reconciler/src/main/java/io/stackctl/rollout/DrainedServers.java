@@ -24,8 +24,7 @@ public final class DrainedServers {
 
     /** Whether the task listens or is healthy. {@code spec} is the task's own. */
     public static boolean isServer(ServiceSpec spec, Task task) {
-        // Agents before format 13 do not report a passed check, and only the file's check is then known.
-        boolean healthy = (task.status().activity().passedCheck() || hasHealthCheck(spec))
+        boolean healthy = task.hasHealthCheck(spec)
                 && task.phase() == Phase.RUNNING
                 && !task.status().unhealthy();
         boolean listens = task.status().activity().ports().listensOnChosenPort();
@@ -35,14 +34,7 @@ public final class DrainedServers {
     /** Whether the task, which may have ended, has listened or been healthy. {@code spec} is the task's own. */
     public static boolean hasServed(ServiceSpec spec, Task task) {
         return task.status().activity().passedCheck()
-                || (hasHealthCheck(spec) && task.status().runningSince().isPresent())
+                || (task.hasHealthCheck(spec) && task.status().runningSince().isPresent())
                 || task.status().activity().ports().listensOnChosenPort();
-    }
-
-    private static boolean hasHealthCheck(ServiceSpec spec) {
-        return spec.container()
-                .healthcheck()
-                .filter(check -> !check.disabled() && !check.test().isEmpty())
-                .isPresent();
     }
 }

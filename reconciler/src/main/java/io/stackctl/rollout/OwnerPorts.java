@@ -3,7 +3,6 @@ package io.stackctl.rollout;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
-import io.stackctl.cluster.format.Feature;
 import io.stackctl.cluster.reason.ListeningPorts;
 import io.stackctl.spec.PortSpec;
 import io.stackctl.spec.ServiceSpec;
@@ -14,8 +13,8 @@ final class OwnerPorts {
     private OwnerPorts() {}
 
     /** A published port that the namespace served steadily around the previous sidecar, and no longer serves. */
-    static Optional<PortLoss> loss(ClusterState state, Service sidecar, Task previous, Task task, ListeningPorts now) {
-        if (!hasEvidence(state, task) || !SlotHealth.isLongRunning(state.spec(sidecar))) {
+    static Optional<PortLoss> loss(ClusterState state, Service sidecar, Task previous, ListeningPorts now) {
+        if (!SlotHealth.isLongRunning(state.spec(sidecar))) {
             return Optional.empty();
         }
         // Another runtime may hide the ports.
@@ -30,16 +29,6 @@ final class OwnerPorts {
                         .filter(port -> !now.reachable().contains(port) && wasSteady(state, owner, previous, port)))
                 .findFirst()
                 .map(port -> PortLoss.of(now, port, true, true));
-    }
-
-    /** An older agent does not report the ports of a sidecar, and an older log does not store them. */
-    private static boolean hasEvidence(ClusterState state, Task task) {
-        return Feature.PORT_EVIDENCE.existsIn(state.settings().format())
-                && task.node()
-                        .flatMap(state.nodes()::get)
-                        .filter(node -> Feature.PORT_EVIDENCE.existsIn(
-                                node.description().maxLogFormat()))
-                        .isPresent();
     }
 
     private static Optional<String> runtime(ServiceSpec spec) {

@@ -38,7 +38,10 @@ public final class PortReadiness {
             return report;
         }
         boolean becomesReady = task.phase().compareTo(Phase.RUNNING) < 0;
-        ListeningPorts ports = report.activity().ports();
+        // A report without ports is no evidence that a lost port has opened.
+        ListeningPorts ports = report.activity().ports().equals(ListeningPorts.UNKNOWN)
+                ? task.status().activity().ports()
+                : report.activity().ports();
         Optional<PortLoss> ofOwner = becomesReady ? lossOfOwner(state, task, ports) : Optional.empty();
         if (ofOwner.isPresent()) {
             return held(report, ofOwner.get());
@@ -73,7 +76,7 @@ public final class PortReadiness {
                         && !isRestoring(state, service))
                 .flatMap(service -> predecessor(
                                 state, state.tasks().of(service.id()).values(), task)
-                        .flatMap(previous -> OwnerPorts.loss(state, service, previous, task, ports)));
+                        .flatMap(previous -> OwnerPorts.loss(state, service, previous, ports)));
     }
 
     private static Optional<PortLoss> conclusiveLoss(
@@ -213,7 +216,7 @@ public final class PortReadiness {
         ServiceSpec own = state.spec(task.spec());
         ListeningPorts ports = task.status().activity().ports();
         List<PortLoss> awaited = PortLoss.between(state, service, previous, ports).stream()
-                .filter(loss -> loss.published() || !hasHealthCheck(own))
+                .filter(loss -> loss.published() || !task.hasHealthCheck(own))
                 .filter(loss ->
                         loss.isWorthAwaiting(previous.status().activity().ports(), ports))
                 .toList();
@@ -244,7 +247,7 @@ public final class PortReadiness {
     /** Without a port or a health check, all that can be observed is whether the program exits at once. */
     private static Optional<Instant> exitWaitEnd(ClusterState state, Service service, Task previous, Task task) {
         boolean observable =
-                !task.status().activity().ports().open().isEmpty() || hasHealthCheck(state.spec(task.spec()));
+                !task.status().activity().ports().open().isEmpty() || task.hasHealthCheck(state.spec(task.spec()));
         if (observable || !previous.occupiesSlot() || !previous.slot().equals(task.slot())) {
             return Optional.empty();
         }
@@ -264,10 +267,6 @@ public final class PortReadiness {
     /** The agent may have used half of the deadline, and waiting alone must not fail the task. */
     private static Duration longestWait(ServiceSpec spec) {
         return spec.pace().progressDeadline().dividedBy(4);
-    }
-
-    private static boolean hasHealthCheck(ServiceSpec spec) {
-        return spec.container().healthcheck().filter(check -> !check.disabled()).isPresent();
     }
 
     public static boolean isRestoring(ClusterState state, Service service) {

@@ -114,6 +114,13 @@ public record ContainerSpec(
         return ContainerSpecCopy.of(this).access(other).build();
     }
 
+    /** Whether the spec names a health check's test. Otherwise only a running task shows whether its image has one. */
+    public boolean declaresHealthCheck() {
+        return healthcheck
+                .filter(check -> !check.disabled() && !check.test().isEmpty())
+                .isPresent();
+    }
+
     public ContainerSpec withHealthcheck(Healthcheck other) {
         return ContainerSpecCopy.of(this).healthcheck(Optional.of(other)).build();
     }

@@ -88,7 +88,7 @@ final class AgentSession {
     private volatile Duration heartbeatInterval = Limits.HEARTBEAT_INTERVAL;
 
     /** The highest log format whose fields this session may send. The manager rejects fields of later formats. */
-    private volatile int maxLogFormat = 1;
+    private volatile int maxLogFormat = Feature.MINIMUM_FORMAT;
     /** Send times, on the lease clock, of the heartbeats that no leader has acknowledged yet. */
     private final TreeMap<Long, Duration> pendingHeartbeats = new TreeMap<>();
 
@@ -419,7 +419,7 @@ final class AgentSession {
         if (worker.hasLeasedTasks() && isHeartbeatDue()) {
             return Optional.of(message.setHeartbeat(nextHeartbeat()).build());
         }
-        if (mustAnnounceShutdown && Feature.HOST_SHUTDOWNS.existsIn(maxLogFormat)) {
+        if (mustAnnounceShutdown) {
             mustAnnounceShutdown = false;
             return Optional.of(message.setHostShutdown(true).build());
         }
@@ -441,14 +441,12 @@ final class AgentSession {
         }
         // The sync error is added here, because its cause may also block the thread that builds the node description.
         var current = description.map(known -> known.withSyncError(applier.syncError()));
-        var conditionReport = !Feature.NODE_CONDITIONS.existsIn(maxLogFormat)
-                ? Optional.<ConditionReport>empty()
-                : Optional.of(conditions.report());
+        var conditionReport = Optional.of(conditions.report());
         if (current.isPresent() && !(current.equals(sentDescription) && conditionReport.equals(reportedConditions))) {
             sentDescription = current;
             reportedConditions = conditionReport;
             var node = Described.newBuilder().setDescription(NodeCodec.toMessage(current.get()));
-            conditionReport.ifPresent(report -> node.setConditions(report.toMessage()));
+            node.setConditions(conditionReport.get().toMessage());
             return Optional.of(message.setDescribed(node).build());
         }
         if (certifiedRoot.isPresent()) {

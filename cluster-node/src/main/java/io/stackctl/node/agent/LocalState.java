@@ -5,13 +5,14 @@ import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.Status;
 import io.stackctl.cluster.TaskId;
 import io.stackctl.cluster.TaskKey;
+import io.stackctl.cluster.format.Feature;
 import io.stackctl.node.limits.AgentLimits;
 import io.stackctl.node.store.DurableFiles;
-import io.stackctl.spec.Immutable;
 import io.stackctl.view.NodePicture;
 import io.stackctl.view.PictureDelta;
 import io.stackctl.wire.DecodeException;
 import io.stackctl.wire.DesiredNodeStateCodec;
+import io.stackctl.wire.FieldFormats;
 import io.stackctl.wire.StatusCodec;
 import io.stackctl.wire.proto.Assignments;
 import io.stackctl.wire.proto.SavedNodeState;
@@ -143,9 +144,9 @@ public final class LocalState {
         return reportBuilder(key).setStatus(StatusCodec.toMessage(status)).build();
     }
 
-    /** The file keeps its format, so that a node can return to the previous version, which rejects unknown fields. */
+    /** Omits the newest fields, so that a node can return to the previous release, which rejects unknown fields. */
     private static TaskReport savedReport(TaskKey key, Status status) {
-        return report(key, status.untyped().withWrittenStorage(Immutable.emptyMap()));
+        return FieldFormats.withoutNewerFields(report(key, status), Feature.MINIMUM_FORMAT);
     }
 
     private static TaskReport.Builder reportBuilder(TaskKey key) {

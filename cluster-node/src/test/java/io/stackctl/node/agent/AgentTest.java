@@ -11,11 +11,13 @@ import io.stackctl.cluster.Phase;
 import io.stackctl.fixtures.AssignmentBuilder;
 import io.stackctl.fixtures.Await;
 import io.stackctl.fixtures.NodeStateBuilder;
+import io.stackctl.node.agent.process.OpenPorts;
 import io.stackctl.node.docker.ContainerState;
 import io.stackctl.node.docker.ContainerState.Condition;
 import io.stackctl.node.volume.agent.DirectTransfers;
 import io.stackctl.node.wiring.AgentWiring;
 import io.stackctl.spec.FileReference;
+import io.stackctl.spec.PortSpec;
 import io.stackctl.view.AssignedFile.ContentKey;
 import io.stackctl.view.AssignedFile.Kind;
 import io.stackctl.view.Comparisons;
@@ -34,6 +36,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
@@ -107,6 +110,21 @@ class AgentTest {
         assertThat(received(AgentMessage::hasApplied).getApplied().getRevision())
                 .isEqualTo(7);
         assertThat(served).containsExactly(7L);
+    }
+
+    @Test
+    void aSessionReportsPortsBeforeItLearnsTheClustersFormat() throws IOException {
+        bench.openPorts = Optional.of(new OpenPorts(Set.of(80), Set.of()));
+        var port = new PortSpec(
+                80, Optional.of(80), PortSpec.Protocol.TCP, PortSpec.PublishMode.INGRESS, Optional.empty());
+        agent.start();
+        received(AgentMessage::hasHello);
+
+        manager.send(nodeState(1).with(task("t1").port(port)).build());
+
+        AgentMessage running = received(message -> reports(message, PhaseMessage.PHASE_RUNNING));
+        assertThat(running.getReports().getReports(0).getStatus().getOpenPortsList())
+                .containsExactly(80);
     }
 
     @Test

@@ -73,15 +73,7 @@ class ConditionReportTest {
     }
 
     @Test
-    void anOlderClusterGetsConditionsOnlyAfterItsUpgrade() {
-        sendFormat(NodeCondition.FORMAT - 1);
-        Await.until("the agent has found the problem", LIMIT, () -> {
-            bench.clock.pass(Duration.ofSeconds(1));
-            return agent.conditions().has(Kind.DNS) && manager.received.stream().anyMatch(AgentMessage::hasDescribed);
-        });
-        assertThat(latest()).isEmpty();
-
-        sendFormat(NodeCondition.FORMAT);
+    void aSessionReportsConditionsBeforeItLearnsTheClustersFormat() {
         awaitProblems(Map.of(Kind.DNS, "no server responds"));
     }
 

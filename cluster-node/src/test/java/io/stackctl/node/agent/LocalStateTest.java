@@ -10,6 +10,8 @@ import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Status;
 import io.stackctl.cluster.TaskKey;
+import io.stackctl.cluster.reason.ListeningPorts;
+import io.stackctl.cluster.reason.TaskActivity;
 import io.stackctl.fixtures.LargeCluster;
 import io.stackctl.node.limits.AgentLimits;
 import io.stackctl.view.NodePicture;
@@ -22,6 +24,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -85,6 +88,25 @@ class LocalStateTest {
             assertThat(afterRestart()).isEqualTo(state);
         }
         assertThat(Files.getAttribute(journal, "unix:mode")).isEqualTo(0100600);
+    }
+
+    @Test
+    void aRestartedDaemonFindsThePortsAndHealthResultsOfItsTasks() throws IOException {
+        NodePicture nodeState = history(SMALL, 0).getFirst().nodeState();
+        TaskKey key = nodeState.tasks().keySet().iterator().next();
+        for (int port : List.of(80, 81)) {
+            var ports =
+                    new ListeningPorts(List.of(port), List.of(), List.of(), List.of(port), List.of(), List.of(), false);
+            Status status = Status.of(Phase.STARTING, Instant.EPOCH, "starting")
+                    .withPhase(
+                            Phase.RUNNING,
+                            Instant.EPOCH,
+                            TaskActivity.routine("started").with(ports).withPassedCheck());
+
+            disk.write(nodeState, Map.of(key, status));
+
+            assertThat(afterRestart().statuses()).containsEntry(key, status);
+        }
     }
 
     @Test

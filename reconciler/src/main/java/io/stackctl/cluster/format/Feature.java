@@ -60,18 +60,13 @@ public enum Feature {
     /** A node pulls the images of a service before it has a task of it. */
     IMAGE_PREFETCH(11),
     PAGED_FILES(11),
-    LISTENING_PORTS(11),
     PROJECT_LABELS(11),
 
     /** A node keeps the data that an import replaces, and the cluster records the old copy of each failover. */
     KEPT_COPIES(12),
-    /** A task that is still starting reports the output of its failed health check. */
-    FAILED_CHECKS(12),
     /** The source of a final copy confirms that no container can write its volumes. */
     WRITER_CHECKS(12),
 
-    /** A task reports its unreachable listeners, the addresses of its listeners, and which of its ports may be incidental. */
-    PORT_EVIDENCE(13),
     /** A node records whose writes a copy of a volume has taken over, and names the copies that it deletes at once. */
     COPY_LINEAGE(13),
     /** A node applies the tmpfs options that a container's labels hold. */

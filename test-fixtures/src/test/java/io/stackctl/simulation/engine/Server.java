@@ -93,11 +93,7 @@ final class Server {
         if (task == null || hasEnded()) {
             return;
         }
-        boolean hasHealthCheck = task.spec()
-                .container()
-                .healthcheck()
-                .filter(check -> !check.disabled())
-                .isPresent();
+        boolean hasHealthCheck = task.spec().container().declaresHealthCheck();
         if (hasHealthCheck
                 && container.openPorts.isEmpty()
                 && container.loopbackPorts.isEmpty()

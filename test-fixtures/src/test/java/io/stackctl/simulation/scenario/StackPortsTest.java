@@ -3,10 +3,8 @@ package io.stackctl.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cli.client.StatusReader;
-import io.stackctl.cluster.Change;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Task;
-import io.stackctl.fixtures.NodeBuilder;
 import io.stackctl.fixtures.SpecBuilder;
 import io.stackctl.node.control.StatusWriter;
 import io.stackctl.node.control.request.NetworkRequests;
@@ -108,19 +106,6 @@ class StackPortsTest {
     void aSidecarThatDropsItsOwnersPortIsHeld() {
         release(90, "good:2");
         assertThat(world.service("demo_app").orElseThrow().progress()).isNotEqualTo(Progress.SETTLED);
-    }
-
-    @Test
-    void aSidecarIsNotHeldOnANodeThatIsTooOldToReportItsPorts() {
-        world.state
-                .nodes()
-                .values()
-                .toList()
-                .forEach(node -> world.leader.request(new Change.PutNode(NodeBuilder.withLogFormat(node, 12))));
-
-        release(90, "good:2");
-
-        assertThat(world.service("demo_app").orElseThrow().progress()).isEqualTo(Progress.SETTLED);
     }
 
     private List<String> waits() {

@@ -16,6 +16,7 @@ import io.stackctl.cluster.reason.TaskError;
 import io.stackctl.fixtures.SpecBuilder;
 import io.stackctl.node.control.request.NetworkRequests;
 import io.stackctl.plan.Consent;
+import io.stackctl.rollout.PortReadiness;
 import io.stackctl.simulation.engine.Coverage;
 import io.stackctl.simulation.engine.Images;
 import io.stackctl.simulation.engine.World;
@@ -51,6 +52,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TargetPortsTest {
     private static final String OLD = "listens-on:80";
     private static final String NEW = "listens-on:90";
+    private static final List<String> PASSING_TEST = List.of("CMD", "true");
     private static final Duration ROLLOUT_TIME = Duration.ofMinutes(3);
     private static final Duration LESS_THAN_TWO_WAITS = Duration.ofSeconds(59);
 
@@ -60,7 +62,7 @@ class TargetPortsTest {
     private final World world =
             new World(1, new Coverage(), List.of(new DesiredStateConsistent(), new RouteRecorder()), false);
     private final Handlers handlers = new Handlers(world);
-    private boolean hasHealthCheck;
+    private Optional<List<String>> healthTest = Optional.empty();
     private Rollout.Order order = Rollout.Order.START_FIRST;
     private int replicas = 2;
     private OnFailure onFailure = OnFailure.PAUSE;
@@ -162,7 +164,7 @@ class TargetPortsTest {
     @ParameterizedTest
     @CsvSource({"80, false", "80, true", "50051, false", "50051, true"})
     void anUnpublishedPortThatMovesToLoopbackFailsUnlessFailuresAreTolerated(int port, boolean withHealthCheck) {
-        hasHealthCheck = withHealthCheck;
+        healthTest = withHealthCheck ? Optional.of(PASSING_TEST) : Optional.empty();
         apply("listens-on:" + port);
         List<TaskKey> tasks = serving();
         begin("listens-on:loopback" + port);
@@ -239,6 +241,45 @@ class TargetPortsTest {
         assertThat(apply(OLD, tcp(8080, 80), tcp(9229, 9229))).isInstanceOf(Progress.Paused.class);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"exits-at-once:1", "listens-late:1"})
+    void healthCheckSettingsWithoutATestSkipNoWait(String image) {
+        healthTest = Optional.of(List.of());
+        apply(OLD);
+        List<TaskKey> tasks = serving();
+        begin(image);
+        world.settle(Duration.ofSeconds(11));
+        assertThat(serving()).isEqualTo(tasks);
+    }
+
+    /** An agent of version 1.5.0 sends such reports at the start of each session, and after a restart. */
+    @Test
+    void aReportWithoutPortsDoesNotReleaseAHeldReplacement() {
+        Task held = holdAReplacement();
+        List<TaskKey> tasks = serving();
+
+        world.leader.report(held.node().orElseThrow(), held.key(), Phase.RUNNING);
+
+        assertRolledBackTo(tasks);
+    }
+
+    /** The replacement is healthy, but has moved its listener away from the published port. */
+    private Task holdAReplacement() {
+        healthTest = Optional.of(PASSING_TEST);
+        onFailure = OnFailure.ROLLBACK;
+        apply(OLD, tcp(8080, 80));
+        begin(NEW, tcp(8080, 80));
+        world.settle(Duration.ofSeconds(15));
+        return world.tasks().stream().filter(PortReadiness::isHeld).findFirst().orElseThrow();
+    }
+
+    private void assertRolledBackTo(List<TaskKey> tasks) {
+        world.settle(ROLLOUT_TIME);
+        assertThat(service().progress()).isInstanceOf(Progress.RolledBack.class);
+        assertThat(serving()).isEqualTo(tasks);
+        assertThat(routes).noneMatch(route -> route.contains(NEW));
+    }
+
     private List<String> warnings() {
         return world.tasks().stream()
                 .filter(Task::alive)
@@ -304,9 +345,9 @@ class TargetPortsTest {
                 .update(SpecBuilder.rollout(1, order, onFailure))
                 .pace(Duration.ZERO, Duration.ofMinutes(2))
                 .build();
-        if (hasHealthCheck) {
+        if (healthTest.isPresent()) {
             var check = new Healthcheck(
-                    List.of("CMD", "true"),
+                    healthTest.get(),
                     Optional.empty(),
                     Optional.empty(),
                     Optional.empty(),

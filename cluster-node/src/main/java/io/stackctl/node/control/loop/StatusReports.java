@@ -8,7 +8,6 @@ import io.stackctl.cluster.Status;
 import io.stackctl.cluster.TaskKey;
 import io.stackctl.cluster.format.Feature;
 import io.stackctl.cluster.reason.ForeignWriter;
-import io.stackctl.cluster.reason.ListeningPorts;
 import io.stackctl.cluster.reason.TaskActivity;
 import io.stackctl.cluster.reason.TaskError;
 import io.stackctl.cluster.reason.TaskWarning;
@@ -50,15 +49,9 @@ public final class StatusReports {
                 new TaskActivity(
                         reported.activity().kind(),
                         truncate(reported.message()),
-                        storablePorts(state, reported.activity().ports()),
-                        reported.activity()
-                                .failedCheck()
-                                .filter(_ -> Feature.FAILED_CHECKS.existsIn(
-                                        state.settings().format()))
-                                .map(HealthCheckOutput::line),
-                        reported.activity().passedCheck()
-                                && Feature.DRAINED_SERVERS.existsIn(
-                                        state.settings().format())),
+                        reported.activity().ports(),
+                        reported.activity().failedCheck().map(HealthCheckOutput::line),
+                        reported.activity().passedCheck()),
                 reported.storedError().map(StatusReports::truncate),
                 reported.exitCode(),
                 reported.container().filter(id -> id.length() <= Limits.CONTAINER_ID_LENGTH),
@@ -68,15 +61,6 @@ public final class StatusReports {
                 reported.typedWarnings().stream().map(StatusReports::truncate).toList(),
                 storableByPath(state, Feature.ANONYMOUS_VOLUMES, reported.anonymousVolumes()),
                 storableByPath(state, Feature.WRITTEN_STORAGE, reported.writtenStorage()));
-    }
-
-    private static ListeningPorts storablePorts(ClusterState state, ListeningPorts ports) {
-        if (Feature.PORT_EVIDENCE.existsIn(state.settings().format())) {
-            return ports;
-        }
-        return Feature.LISTENING_PORTS.existsIn(state.settings().format())
-                ? new ListeningPorts(ports.open(), ports.closed())
-                : ListeningPorts.UNKNOWN;
     }
 
     private static SortedMap<String, String> storableByPath(

@@ -93,7 +93,6 @@ class TaskReasonFormatsTest {
         assertThat(stored.status().activity().failedCheck()).contains("refused");
         assertThat(stored.status().at()).isEqualTo(starting.status().at());
         assertThat(stored.applyStatusReport(failing)).isEmpty();
-        assertThat(report(starting, failing)).as("below format 12").isEmpty();
     }
 
     @Test
