@@ -147,9 +147,6 @@ public final class BackupCoverage {
         if (!copies.contains(node)) {
             return Reason.OLD_COPY;
         }
-        if (sources.needsNewerDaemon(new VolumeCopy(mount.name(), node))) {
-            return Reason.OLD_DAEMON;
-        }
         return writableRepository(state).isPresent() ? Reason.NO_SCHEDULE : Reason.NO_REPOSITORY;
     }
 

@@ -58,9 +58,8 @@ public record BackupJob(BackupSource source, String repository, List<BackupPolic
             if (repository.mode() == BackupRepository.Mode.READ_WRITE) {
                 jobs.add(onLeader(Kind.PRUNE, repository, PRUNE_POLICY));
             }
-            if (RepositoryDamage.canBeStored(state)) {
-                jobs.add(onLeader(Kind.CHECK, repository, CHECK_POLICY));
-            }
+
+            jobs.add(onLeader(Kind.CHECK, repository, CHECK_POLICY));
         }
         return jobs;
     }

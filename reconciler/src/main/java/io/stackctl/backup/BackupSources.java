@@ -9,11 +9,9 @@ import io.stackctl.cluster.BackupStatus.Subject;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.LocalVolume.Claim;
-import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
-import io.stackctl.cluster.format.Feature;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.backup.BackupSettings;
 import io.stackctl.spec.backup.PolicyLabel;
@@ -101,15 +99,6 @@ public final class BackupSources {
                 .toList();
     }
 
-    /** Such a copy is left out, so that it does not fail the backup of the service's volumes. */
-    boolean needsNewerDaemon(VolumeCopy copy) {
-        Optional<Node> node = state.nodes().get(copy.node());
-        return node.isPresent()
-                && !Feature.HOST_DIRECTORY_BACKUPS.existsIn(
-                        node.get().description().maxLogFormat())
-                && hostPath(copy.name()).isPresent();
-    }
-
     private boolean isOnlySharedStorage(String name) {
         return sharedStorage.isShared(VolumeCopy.volume(state, name))
                 && nodesWithCopy(name).isEmpty();
@@ -133,9 +122,8 @@ public final class BackupSources {
 
     /** Copies that the same replica writes form one source, so that they are saved at the same instant. */
     List<BackupSource> volumes() {
-        List<VolumeCopy> included = copies().stream()
-                .filter(copy -> includes(copy.name()) && !needsNewerDaemon(copy))
-                .toList();
+        List<VolumeCopy> included =
+                copies().stream().filter(copy -> includes(copy.name())).toList();
         List<List<VolumeCopy>> groups = Groups.of(included, this::writerKeys);
         return groups.stream().map(this::volumeSource).toList();
     }

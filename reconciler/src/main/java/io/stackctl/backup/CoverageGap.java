@@ -24,7 +24,6 @@ public record CoverageGap(
         VARIABLE_NAME("its name depends on the node or the task"),
         TASK_STORAGE("it is deleted with its task"),
         OLD_COPY("a task writes to a copy that the cluster has given up"),
-        OLD_DAEMON("the node's daemon is too old for host directories"),
         MISSING_SPEC("its spec is missing");
 
         private final String explanation;

@@ -85,7 +85,7 @@ public final class RepositoryDamage {
 
     private static List<Change> put(
             ClusterState state, String repository, Optional<Instant> lastSuccess, Optional<Failure> failure) {
-        if (!canBeStored(state) || !state.backupRepositories().contains(repository)) {
+        if (!state.backupRepositories().contains(repository)) {
             return List.of();
         }
         return List.of(new Change.PutBackupStatus(

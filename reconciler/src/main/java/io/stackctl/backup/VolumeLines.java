@@ -4,7 +4,6 @@ import io.stackctl.cluster.BackupStatus;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.LocalVolume;
-import io.stackctl.cluster.format.Feature;
 import io.stackctl.cluster.lineage.BackupLines;
 import io.stackctl.cluster.lineage.BackupLines.Deletion;
 import io.stackctl.storage.KeptNames;
@@ -70,8 +69,7 @@ public final class VolumeLines {
     private static boolean mayHaveLine(ClusterState state, VolumeCopy copy) {
         LocalVolume volume = VolumeCopy.volume(state, copy.name());
         boolean outdated = volume.copies().containsKey(copy.node()) && !volume.isOn(copy.node());
-        return Feature.BACKUP_LINES.existsIn(state.settings().format())
-                && !state.backupRepositories().isEmpty()
+        return !state.backupRepositories().isEmpty()
                 && !outdated
                 && !copy.name().contains(KeptNames.REPLACED_INFIX);
     }

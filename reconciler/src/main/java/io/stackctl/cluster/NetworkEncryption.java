@@ -21,7 +21,7 @@ public final class NetworkEncryption {
     /** Whether a network that is created now is encrypted. */
     public static boolean ofNew(ClusterState state, NetworkSpec spec) {
         if (isRequested(state, spec)) {
-            return state.settings().encrypts();
+            return true;
         }
         return followsDefault(state, spec)
                 && PublicAddresses.areUsed(state)

@@ -2,6 +2,7 @@ package io.stackctl.cluster;
 
 import io.stackctl.cluster.copy.NodeCopy;
 import io.stackctl.cluster.copy.NodeDescriptionCopy;
+import io.stackctl.cluster.format.Feature;
 import io.stackctl.cluster.reason.LegacyText;
 import io.stackctl.cluster.reason.SyncState;
 import io.stackctl.spec.Immutable;
@@ -124,13 +125,12 @@ public record Node(
      * @param nanoCpus the total CPU capacity; 10^9 is one CPU
      * @param maxLogFormat the highest log format that its daemon reads
      * @param engine empty while the node's engine is unresponsive
-     * @param heapBytes the daemon's maximum heap size; 0 if the daemon is too old to report it
+     * @param heapBytes the daemon's maximum heap size; 0 if it is unknown
      * @param dataPath empty if its containers cannot reach containers on other nodes
      * @param serviceAddresses whether its containers can reach services by virtual IP
-     * @param networks the host's addresses and routes; empty if the daemon is too old to report them
-     * @param syncError why the node does not apply DNS and load balancer updates; empty if the node is in sync, or if
-     *     its daemon is too old to report the cause
-     * @param version the daemon's version; empty while the daemon or any manager is older than 1.0.0
+     * @param networks the host's addresses and routes; empty if they are unknown
+     * @param syncError why the node does not apply DNS and load balancer updates; empty if the node is in sync
+     * @param version the daemon's version; empty if it is unknown
      */
     public record Description(
             String hostname,
@@ -307,5 +307,13 @@ public record Node(
 
     public Node withConditions(List<NodeCondition> other, Instant at) {
         return NodeCopy.of(this).updatedAt(at).conditions(other).build();
+    }
+
+    /**
+     * Whether the node's description comes from a daemon that this version works with. False for a node that has joined
+     * but not described itself yet, and for one whose stored description is from before its upgrade.
+     */
+    public boolean hasSupportedDaemon() {
+        return description.maxLogFormat() >= Feature.MINIMUM_FORMAT;
     }
 }

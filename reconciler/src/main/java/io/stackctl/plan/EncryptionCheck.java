@@ -16,16 +16,6 @@ final class EncryptionCheck {
 
     private EncryptionCheck() {}
 
-    /** Validates a network that is about to be created. */
-    static Optional<Refusal> check(ClusterState state, NetworkSpec spec) {
-        return spec.encrypted() && !state.settings().encrypts() && state.nodes().size() > 1
-                ? Optional.of(new Refusal.UnfitOption(
-                        spec.name(),
-                        "not every manager supports the option \"encrypted\" yet: upgrade all managers, or omit the "
-                                + "option and leave traffic between nodes unencrypted"))
-                : Optional.empty();
-    }
-
     /**
      * Refuses an encrypted network if a service publishes the WireGuard port, because nodes would route each other's
      * WireGuard packets to its tasks.

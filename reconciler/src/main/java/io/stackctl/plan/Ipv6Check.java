@@ -60,11 +60,11 @@ final class Ipv6Check {
     }
 
     /**
-     * Returns the spec without IPv6 if it cannot be enabled now: not every manager supports it yet, or the network is
-     * already in use without it and its containers would have to be recreated.
+     * Returns the spec without IPv6 if the network is already in use without it, because its containers would have to
+     * be recreated.
      */
     static NetworkSpec effectiveSpec(ClusterState state, NetworkSpec requested) {
-        return requested.ipv6().isPresent() && (!state.settings().givesIpv6() || isInUseWithoutIpv6(state, requested))
+        return requested.ipv6().isPresent() && isInUseWithoutIpv6(state, requested)
                 ? requested.withoutIpv6()
                 : requested;
     }
@@ -80,11 +80,6 @@ final class Ipv6Check {
     static Optional<String> warning(ClusterState state, NetworkSpec requested) {
         if (requested.ipv6().isEmpty()) {
             return Optional.empty();
-        }
-        if (!state.settings().givesIpv6()) {
-            return Optional.of("network " + requested.name()
-                    + " has no IPv6 addresses because not every manager supports IPv6 yet; upgrade all managers, "
-                    + "then remove the network and deploy again");
         }
         if (isInUseWithoutIpv6(state, requested)) {
             return Optional.of(

@@ -76,7 +76,6 @@ final class NetworkPlanner {
         PoolCheck.check(draft.state().with(draft.changes), wanted)
                 .or(() -> Ipv6Check.check(draft.state().with(draft.changes), wanted))
                 .or(() -> MtuCheck.check(wanted))
-                .or(() -> EncryptionCheck.check(draft.state(), wanted))
                 .ifPresent(draft.refusals::add);
         var network = NetworkPlans.newNetwork(wanted, Optional.of(draft.stackId()), draft.context());
         draft.networks.add(network.id());

@@ -45,7 +45,6 @@ public final class NetworkPlans {
         var refusal = PoolCheck.check(state, spec)
                 .or(() -> Ipv6Check.check(state, spec))
                 .or(() -> MtuCheck.check(spec))
-                .or(() -> EncryptionCheck.check(state, spec))
                 .or(() -> EncryptionCheck.checkPort(state, spec));
         if (refusal.isPresent()) {
             return new Outcome.Refused(refusal.get());

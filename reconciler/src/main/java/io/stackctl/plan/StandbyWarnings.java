@@ -3,7 +3,6 @@ package io.stackctl.plan;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.SpecKey;
-import io.stackctl.cluster.format.Feature;
 import io.stackctl.schedule.Constraints;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.Restart;
@@ -39,13 +38,13 @@ final class StandbyWarnings {
             group.whyNotAutomatic()
                     .ifPresent(
                             cause -> texts.add("volume " + group.name() + " cannot fail over automatically: " + cause));
-            List<Node> allowed =
-                    after.nodes().values().filter(node -> allows(group, node)).toList();
-            if (allowed.stream().filter(StandbyWarnings::supportsStandbys).count() < 2) {
-                String nodes =
-                        allowed.stream().allMatch(StandbyWarnings::supportsStandbys) ? "nodes" : "upgraded nodes";
-                texts.add("volume " + group.name() + " has no standby until two " + nodes
-                        + " satisfy the placement constraints of its services");
+            long allowed = after.nodes()
+                    .values()
+                    .filter(node -> node.hasSupportedDaemon() && allows(group, node))
+                    .count();
+            if (allowed < 2) {
+                texts.add("volume " + group.name()
+                        + " has no standby until two nodes satisfy the placement constraints of its services");
             }
             group.members().stream()
                     .filter(member -> changed.contains(member.key()))
@@ -69,10 +68,6 @@ final class StandbyWarnings {
                 + (policy.lease()
                         ? "Its writers stop while their node cannot reach the leader, or the managers have no quorum"
                         : "Without a lease, an isolated node may keep writing to the old copy");
-    }
-
-    private static boolean supportsStandbys(Node node) {
-        return Feature.STANDBYS.existsIn(node.description().maxLogFormat());
     }
 
     private static boolean allows(StandbyGroup group, Node node) {

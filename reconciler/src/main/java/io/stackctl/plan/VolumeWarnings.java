@@ -242,22 +242,10 @@ final class VolumeWarnings {
         if (eligibleNodes < 2) {
             return Optional.empty();
         }
-        if (after.settings().locatesVolumes()) {
-            return Optional.of(
-                    "service " + planned.after().name() + " starts with empty volumes (" + String.join(", ", volumes)
-                            + ") on another node if its node is lost or drained. To make it wait for its data, run: stackctl swarm update --volume-failover=false");
-        }
-        var hostname = TaskCounts.live(after, planned.after())
-                .flatMap(task -> task.node().stream())
-                .findFirst()
-                .map(id -> PlacementCheck.nodeName(after.nodes().get(id)))
-                .orElse("NAME");
-        return Optional.of("service " + planned.after().name() + " may run on " + eligibleNodes
-                + " nodes, and each has its own local "
-                + (volumes.size() == 1 ? "volume " : "volumes ") + String.join(", ", volumes)
-                + ": a task that moves to another node will not find its data. Pin the service to one node with "
-                + "a placement constraint, such as node.hostname == " + hostname
-                + ", or use a volume driver for shared storage");
+
+        return Optional.of(
+                "service " + planned.after().name() + " starts with empty volumes (" + String.join(", ", volumes)
+                        + ") on another node if its node is lost or drained. To make it wait for its data, run: stackctl swarm update --volume-failover=false");
     }
 
     static String formatNames(SortedSet<String> names) {

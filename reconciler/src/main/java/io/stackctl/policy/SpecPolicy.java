@@ -8,7 +8,6 @@ import io.stackctl.cluster.OwningStack;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.Stack;
-import io.stackctl.cluster.format.Feature;
 import io.stackctl.spec.DeployScope;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.NetworkSpec;
@@ -163,9 +162,7 @@ public final class SpecPolicy {
      * enforce them.
      */
     public static List<Change> withScope(Grant grant, ClusterState before, List<Change> changes) {
-        return !Feature.DEPLOY_SCOPES.existsIn(before.settings().format())
-                ? changes
-                : new SpecScopes(grant, before).record(changes);
+        return new SpecScopes(grant, before).record(changes);
     }
 
     /**

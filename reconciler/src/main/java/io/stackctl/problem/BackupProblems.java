@@ -56,7 +56,6 @@ final class BackupProblems {
             // Adding a mount only to give it x-backup would replace the task, and delete the data.
             case TASK_STORAGE -> Remedy.of("copy the data to a named volume, or " + addLabel);
             case OLD_COPY -> Remedy.of("decide which copy to keep; see docs/reference/volumes.md");
-            case OLD_DAEMON -> Remedy.of("upgrade the daemon");
         };
     }
 

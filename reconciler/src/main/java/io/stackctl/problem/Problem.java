@@ -1,7 +1,6 @@
 package io.stackctl.problem;
 
 import io.stackctl.cluster.ClusterProblem;
-import io.stackctl.cluster.format.Feature;
 import io.stackctl.cluster.reason.TaskError;
 import io.stackctl.report.TaskFailureCause;
 import io.stackctl.template.TerminalText;
@@ -73,8 +72,11 @@ public record Problem(
 
     /** The bounded form that a webhook's queue stores. */
     ClusterProblem forWebhook() {
-        // The kinds of 1.0.0 keep their messages, and of those only a condition's has a remedy.
-        boolean withRemedy = kind == ProblemKind.NODE_CONDITION || !kind.isKnownAt(Feature.WEBHOOKS.format());
+        // Receivers may match these messages, so they have no remedy appended.
+        boolean withRemedy = switch (kind) {
+            case NODE_DOWN, DEPLOY_FAILED, CRASH_LOOP, JOB_FAILED, BACKUP -> false;
+            default -> true;
+        };
         String text = withRemedy && !remedy.text().isEmpty() ? message + "; " + remedy.text() : message;
         return new ClusterProblem(
                 kind.label(),

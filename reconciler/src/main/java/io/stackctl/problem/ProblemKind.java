@@ -5,29 +5,29 @@ import java.util.Locale;
 
 /** The kinds of problems. docs/reference/notifications.md has a row for each. */
 public enum ProblemKind {
-    NODE_DOWN(Category.NODE, 8),
-    NODE_CONDITION(Category.NODE, 8),
-    NODE_OUT_OF_SYNC(Category.NODE, 9),
+    NODE_DOWN(Category.NODE),
+    NODE_CONDITION(Category.NODE),
+    NODE_OUT_OF_SYNC(Category.NODE),
     FIREWALL_BYPASSED(Category.NODE, 14),
     NETWORK_UNENCRYPTED(Category.WORKLOAD, 14),
-    QUARANTINED(Category.WORKLOAD, 9),
-    DEPLOY_FAILED(Category.WORKLOAD, 8),
-    CRASH_LOOP(Category.WORKLOAD, 8),
-    JOB_FAILED(Category.WORKLOAD, 8),
-    JOB_OVERDUE(Category.WORKLOAD, 12),
-    SERVICE_DOWN(Category.WORKLOAD, 9),
-    SERVICE_DEGRADED(Category.WORKLOAD, 9),
-    VOLUME_WAIT(Category.WORKLOAD, 9),
-    VOLUME_CONFLICT(Category.VOLUME, 9),
-    RESTORE_STALLED(Category.VOLUME, 9),
-    STANDBY(Category.VOLUME, 9),
-    VOLUME_FAILOVER(Category.VOLUME, 9),
-    BACKUP(Category.BACKUP, 8),
-    BACKUP_UNCOVERED(Category.BACKUP, 9),
-    CERTIFICATE_EXPIRY(Category.CLUSTER, 12),
-    INTERNAL_ERROR(Category.CLUSTER, 9),
+    QUARANTINED(Category.WORKLOAD),
+    DEPLOY_FAILED(Category.WORKLOAD),
+    CRASH_LOOP(Category.WORKLOAD),
+    JOB_FAILED(Category.WORKLOAD),
+    JOB_OVERDUE(Category.WORKLOAD),
+    SERVICE_DOWN(Category.WORKLOAD),
+    SERVICE_DEGRADED(Category.WORKLOAD),
+    VOLUME_WAIT(Category.WORKLOAD),
+    VOLUME_CONFLICT(Category.VOLUME),
+    RESTORE_STALLED(Category.VOLUME),
+    STANDBY(Category.VOLUME),
+    VOLUME_FAILOVER(Category.VOLUME),
+    BACKUP(Category.BACKUP),
+    BACKUP_UNCOVERED(Category.BACKUP),
+    CERTIFICATE_EXPIRY(Category.CLUSTER),
+    INTERNAL_ERROR(Category.CLUSTER),
     /** Stands for a kind that a newer manager has reported to this client. */
-    OTHER(Category.CLUSTER, 9);
+    OTHER(Category.CLUSTER);
 
     /** What the subject of a problem is. */
     public enum Category {
@@ -42,6 +42,11 @@ public enum ProblemKind {
     private final Category category;
     private final int firstFormat;
 
+    ProblemKind(Category category) {
+        this(category, 0);
+    }
+
+    /** For a kind that some supported managers do not detect. */
     ProblemKind(Category category, int firstFormat) {
         this.category = category;
         this.firstFormat = firstFormat;

@@ -4,7 +4,6 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
-import io.stackctl.cluster.format.Feature;
 import io.stackctl.cluster.standby.StandbyState;
 import io.stackctl.standby.AbsentDaemons;
 import io.stackctl.standby.OldCopies;
@@ -16,7 +15,6 @@ import io.stackctl.standby.StandbyStatus;
 import io.stackctl.standby.StandbyTargets;
 import io.stackctl.standby.StandbyText;
 import io.stackctl.storage.VolumeRemedies;
-import io.stackctl.volume.VolumeReasons;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -150,22 +148,7 @@ final class StandbyProblems {
                 .isPresent()) {
             return Optional.of("has no standby yet: its first copy takes longer than max_age");
         }
-        return group.whyNotAutomatic()
-                .map(cause -> "cannot fail over automatically: " + cause)
-                .or(() -> outdatedDaemon(standby));
-    }
-
-    /** Reported only once the managers are upgraded, because an older leader would announce the end of the problem. */
-    private Optional<String> outdatedDaemon(StandbyState standby) {
-        if (!Feature.IMAGE_PREFETCH.existsIn(state.settings().format())) {
-            return Optional.empty();
-        }
-        return standby.copy()
-                .flatMap(copy -> state.nodes().get(new NodeId(copy.node())))
-                .filter(node ->
-                        !Feature.IMAGE_PREFETCH.existsIn(node.description().maxLogFormat()))
-                .map(node -> "has its standby on node " + VolumeReasons.name(state, node.id())
-                        + ", whose daemon is too old to pull images before a failover");
+        return group.whyNotAutomatic().map(cause -> "cannot fail over automatically: " + cause);
     }
 
     private static Problem problem(StandbyGroup group, Problem.Severity severity, String text, Remedy remedy) {
@@ -180,14 +163,6 @@ final class StandbyProblems {
     }
 
     private void checkFailovers(StandbyGroup group) {
-        if (!Feature.KEPT_COPIES.existsIn(state.settings().format())) {
-            // Without a record of its copy, a failover's advice goes stale, so the problem is only a brief notice.
-            group.standby()
-                    .lastFailover()
-                    .filter(last -> isRecent(last) && hasOldCopyOn(group, new NodeId(last.from())))
-                    .ifPresent(last -> reportFailover(group, group.name(), last, group.names()));
-            return;
-        }
         var copies = new LinkedHashMap<StandbyState.Failover, List<String>>();
         for (LocalVolume volume : group.volumes()) {
             for (StandbyState.OldCopy old : OldCopies.of(volume)) {
@@ -204,10 +179,6 @@ final class StandbyProblems {
 
     private boolean isRecent(StandbyState.Failover failover) {
         return !now.isAfter(failover.at().plus(ProblemLimits.FAILOVER_NOTICE));
-    }
-
-    private static boolean hasOldCopyOn(StandbyGroup group, NodeId node) {
-        return group.volumes().stream().anyMatch(volume -> volume.copies().get(node) == LocalVolume.Copy.RETIRED);
     }
 
     /** {@code names} are those that the failover's old copies have now. */

@@ -16,9 +16,6 @@ final class AttachedRanges {
     private AttachedRanges() {}
 
     static void allocate(TickDraft draft) {
-        if (!draft.state().settings().letsAttach()) {
-            return;
-        }
         for (var network : draft.state().networks()) {
             if (!network.spec().attachable()
                     || network.removing()

@@ -27,10 +27,7 @@ final class ReachabilityGate {
 
     /** The revision to record on a task that is scheduled now. */
     static Revision placementRevision(TickDraft draft, Task task) {
-        return draft.state().settings().supportsMultiNodeNetworks()
-                        && !task.addresses().isEmpty()
-                ? draft.revision()
-                : Revision.ZERO;
+        return task.addresses().isEmpty() ? Revision.ZERO : draft.revision();
     }
 
     /**

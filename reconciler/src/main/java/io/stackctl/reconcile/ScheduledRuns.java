@@ -6,7 +6,6 @@ import io.stackctl.cluster.Due;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
-import io.stackctl.cluster.format.Feature;
 import io.stackctl.rollout.RestartRules;
 import io.stackctl.schedule.Place;
 import io.stackctl.spec.Schedule;
@@ -76,13 +75,10 @@ final class ScheduledRuns {
     }
 
     private static Optional<Due> next(TickDraft draft, Schedule schedule, Instant lastRun) {
-        var stored = Optional.of(lastRun)
-                .filter(_ -> Feature.LAST_SCHEDULED_RUN.existsIn(
-                        draft.state().settings().format()));
         return draft.nextRun(schedule, wallTime(draft))
                 .flatMap(
                         at -> hasRun(draft, schedule, at, lastRun) ? draft.nextRun(schedule, lastRun) : Optional.of(at))
-                .map(at -> new Due(at, schedule.cronWithZone(), stored));
+                .map(at -> new Due(at, schedule.cronWithZone(), Optional.of(lastRun)));
     }
 
     /**

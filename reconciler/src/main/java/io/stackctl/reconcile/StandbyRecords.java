@@ -8,7 +8,6 @@ import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
-import io.stackctl.cluster.format.Feature;
 import io.stackctl.cluster.standby.StandbyState;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.standby.StandbyPolicy;
@@ -113,8 +112,7 @@ final class StandbyRecords implements Stage {
             return true;
         }
         // A host whose daemon is stopped cannot announce a later shutdown.
-        if (Feature.HOST_SHUTDOWNS.existsIn(draft.state().settings().format())
-                && sources.stream().anyMatch(AbsentDaemons::hasAnnouncedStop)) {
+        if (sources.stream().anyMatch(AbsentDaemons::hasAnnouncedStop)) {
             return true;
         }
         if (standby.sourceLostAt().isEmpty() && NodeShutdown.endsQuorum(draft.state())) {

@@ -42,7 +42,7 @@ final class Subnets {
             if (avoided == null) {
                 avoided = AddressSpace.ofNetworks(state).withNodes(state, true).withSurroundingSubnets(state);
             }
-            Optional<Network> prepared = needsIpv6(state, network)
+            Optional<Network> prepared = network.spec().ipv6().isPresent()
                     ? Ipv6Subnets.findFree(state, network).map(network::with)
                     : Optional.of(network);
             if (prepared.isPresent()) {
@@ -54,10 +54,6 @@ final class Subnets {
                         .ifPresent(avoided::markUsed);
             }
         }
-    }
-
-    private static boolean needsIpv6(ClusterState state, Network network) {
-        return network.spec().ipv6().isPresent() && state.settings().givesIpv6();
     }
 
     private static void allocate(TickDraft draft, Network network, AddressSpace avoided) {

@@ -35,7 +35,7 @@ final class TransitPorts {
      * long as the service publishes the port.
      */
     void allocate(Service service) {
-        if (!draft.state().settings().supportsMultiNodeNetworks() || draft.reachedChangeLimit()) {
+        if (draft.reachedChangeLimit()) {
             return;
         }
         var kept = new ArrayList<TransitPort>();

@@ -21,9 +21,6 @@ final class VirtualIpAllocator {
 
     /** Allocates the missing virtual IPs. {@link ReservedAddresses} releases them. */
     static void allocate(TickDraft draft) {
-        if (!draft.state().settings().supportsMultiNodeNetworks()) {
-            return;
-        }
         var services =
                 draft.services().stream().filter(service -> !service.removing()).toList();
         // Loading the addresses of a network visits every task of the cluster, so all networks are loaded together.

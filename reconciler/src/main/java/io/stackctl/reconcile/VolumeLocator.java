@@ -28,9 +28,6 @@ import java.util.stream.Stream;
 final class VolumeLocator implements Stage {
     @Override
     public void run(TickDraft draft) {
-        if (!draft.state().settings().locatesVolumes()) {
-            return;
-        }
         if (draft.sweeps()) {
             dropLocationsOfSharedStorage(draft);
         }

@@ -4,7 +4,6 @@ import io.stackctl.cluster.Change;
 import io.stackctl.cluster.Limits;
 import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.Service;
-import io.stackctl.cluster.format.Feature;
 import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.Namespace;
@@ -27,8 +26,7 @@ final class VolumeOwners implements Stage {
 
     @Override
     public void run(TickDraft draft) {
-        if (!draft.sweeps()
-                || !Feature.VOLUME_OWNERS.existsIn(draft.state().settings().format())) {
+        if (!draft.sweeps()) {
             return;
         }
         var declared = new TreeMap<String, SortedSet<String>>();

@@ -17,9 +17,6 @@ final class VxlanIds {
     private VxlanIds() {}
 
     static void allocate(TickDraft draft) {
-        if (!draft.state().settings().supportsMultiNodeNetworks()) {
-            return;
-        }
         for (var network : draft.state().networks()) {
             if (network.vxlan().isEmpty()
                     && !network.removing()

@@ -4,9 +4,6 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Network;
 import io.stackctl.cluster.NetworkEncryption;
 import io.stackctl.cluster.NetworkId;
-import io.stackctl.cluster.format.Feature;
-import io.stackctl.option.LabelSetting;
-import io.stackctl.spec.ContainerSpec;
 import io.stackctl.spec.LogDriver;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.NetworkAttachment;
@@ -14,9 +11,6 @@ import io.stackctl.spec.NetworkSpec;
 import io.stackctl.spec.Placement;
 import io.stackctl.spec.Resources;
 import io.stackctl.spec.ServiceSpec;
-import io.stackctl.spec.StoredReference;
-import io.stackctl.spec.archive.ArchiveConfigs;
-import io.stackctl.spec.project.SharedNamespaces;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -27,16 +21,13 @@ import java.util.Optional;
  * @param hostPorts the host ports that it needs exclusively, sorted
  * @param plugins the engine plugins that it needs, as {@code type/name}, excluding built-in plugins
  * @param encrypted its encrypted networks
- * @param format the minimum log format version that the node's daemon must support; an older daemon would skip part of
- *     the spec
  */
 public record Demand(
         Resources.Reservation reservation,
         Placement placement,
         List<HostPort> hostPorts,
         List<String> plugins,
-        List<NetworkId> encrypted,
-        int format) {
+        List<NetworkId> encrypted) {
 
     /** stackctl implements this driver itself, so the engine does not need it. */
     private static final String OVERLAY = "overlay";
@@ -70,26 +61,7 @@ public record Demand(
                         .filter(network -> spec.networks().stream()
                                 .anyMatch(attachment -> attachment.network().equals(network.name())))
                         .map(Network::id)
-                        .toList(),
-                format(spec));
-    }
-
-    private static int format(ServiceSpec spec) {
-        int format = Math.max(format(spec.container()), LabelSetting.requiredFormat(spec.container()));
-        return SharedNamespaces.of(spec).isEmpty() ? format : Math.max(format, Feature.SHARED_NAMESPACES.format());
-    }
-
-    private static int format(ContainerSpec container) {
-        if (ArchiveConfigs.needsSyncFormat(container)
-                || !ArchiveConfigs.storedImages(container).isEmpty()) {
-            return Feature.ARCHIVE_SYNC.format();
-        }
-        boolean plain = container.command().hooks().isEmpty()
-                && container.access().deviceRequests().isEmpty()
-                && container.configs().stream().noneMatch(ArchiveConfigs::isArchive);
-        return Math.max(
-                plain ? 0 : Feature.HOOKS_AND_DEVICES.format(),
-                container.image().startsWith(StoredReference.PREFIX) ? Feature.STORED_IMAGES.format() : 0);
+                        .toList());
     }
 
     private static List<String> plugins(ServiceSpec spec, List<NetworkSpec> networks) {

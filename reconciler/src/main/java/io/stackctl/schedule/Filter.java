@@ -70,17 +70,6 @@ enum Filter {
             return Filters.shortage(demand.reservation(), candidate.load());
         }
     },
-    VERSION("outdated daemon on 1 node", "outdated daemon on %d nodes") {
-        @Override
-        boolean passes(Demand demand, NodeCandidate candidate) {
-            return candidate.node().description().maxLogFormat() >= demand.format();
-        }
-
-        @Override
-        String reason(Demand demand, NodeCandidate candidate) {
-            return "its daemon is too old to load an uploaded image or file, run hooks, share namespaces or request devices; upgrade it";
-        }
-    },
     PLUGINS("missing plugin on 1 node", "missing plugin on %d nodes") {
         @Override
         boolean passes(Demand demand, NodeCandidate candidate) {

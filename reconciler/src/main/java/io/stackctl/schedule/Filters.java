@@ -51,7 +51,6 @@ final class Filters {
         return candidate -> Filter.DISK.passes(demand, candidate)
                 && Filter.READY.passes(demand, candidate)
                 && Filter.ENGINE.passes(demand, candidate)
-                && Filter.VERSION.passes(demand, candidate)
                 && Filter.PLUGINS.passes(demand, candidate)
                 && constraints.test(candidate.node())
                 && Filter.PLATFORM.passes(demand, candidate);

@@ -5,7 +5,6 @@ import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
-import io.stackctl.cluster.format.Feature;
 import io.stackctl.cluster.reason.TaskError;
 import io.stackctl.cluster.standby.StandbyState;
 import io.stackctl.volume.VolumeOperations;
@@ -25,8 +24,7 @@ public final class FinalCopies {
         Node node = state.nodes().get(id).orElse(null);
         return node != null
                 && node.status().state() == Node.State.READY
-                && Feature.HOST_SHUTDOWNS.existsIn(
-                        Math.min(state.settings().format(), node.description().maxLogFormat()))
+                && node.hasSupportedDaemon()
                 && (node.hasAnnouncedShutdown() || node.description().engine().isEmpty());
     }
 
@@ -58,13 +56,9 @@ public final class FinalCopies {
                 .allMatch(volume -> volume.standby().orElse(StandbyState.EMPTY).hasFinalCopy());
     }
 
-    /** Whether the job is a final copy whose source can confirm that nothing writes, and the cluster can store that. */
+    /** Whether the job is a final copy whose source must confirm that nothing writes. */
     public static boolean checksWriters(ClusterState state, StandbyWork.CopyJob job) {
-        int sourceFormat = state.nodes()
-                .get(job.from())
-                .map(node -> node.description().maxLogFormat())
-                .orElse(0);
-        return Feature.WRITER_CHECKS.existsIn(Math.min(state.settings().format(), sourceFormat))
+        return state.nodes().contains(job.from())
                 && StandbyGroups.containing(state, job.volumes().getFirst())
                         .flatMap(FinalCopies::stoppedAt)
                         .isPresent();

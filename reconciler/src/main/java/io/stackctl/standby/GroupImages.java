@@ -9,7 +9,6 @@ import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.Task;
-import io.stackctl.cluster.format.Feature;
 import io.stackctl.cluster.standby.StandbyState;
 import io.stackctl.schedule.Place;
 import io.stackctl.volume.VolumeOperations;
@@ -76,7 +75,7 @@ public final class GroupImages {
     public static VolumeOperations.Outcome recordCheck(
             ClusterState state, String volume, NodeId node, Optional<String> error) {
         Optional<StandbyGroup> group = StandbyGroups.containing(state, volume);
-        if (group.isEmpty() || !Feature.IMAGE_PREFETCH.existsIn(state.settings().format())) {
+        if (group.isEmpty()) {
             return new VolumeOperations.Outcome.Accepted(List.of());
         }
         Optional<String> summary = error.map(StandbyOperations::summary);

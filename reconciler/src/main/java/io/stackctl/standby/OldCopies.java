@@ -4,7 +4,6 @@ import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.NodeId;
-import io.stackctl.cluster.format.Feature;
 import io.stackctl.cluster.standby.StandbyState;
 import io.stackctl.cluster.standby.StandbyState.OldCopy;
 import io.stackctl.storage.KeptNames;
@@ -30,10 +29,7 @@ public final class OldCopies {
                 .toList();
     }
 
-    static StandbyState afterFailover(ClusterState state, StandbyState standby, StandbyState.Failover failover) {
-        if (!Feature.KEPT_COPIES.existsIn(state.settings().format())) {
-            return standby.withFailover(failover);
-        }
+    static StandbyState afterFailover(StandbyState standby, StandbyState.Failover failover) {
         var copies = new ArrayList<>(standby.oldCopies());
         if (copies.size() >= MAX_PER_VOLUME) {
             copies.remove(copies.stream()

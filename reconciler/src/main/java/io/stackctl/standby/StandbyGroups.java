@@ -5,7 +5,6 @@ import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.SpecKey;
-import io.stackctl.cluster.format.Feature;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.RunOnce;
@@ -46,9 +45,6 @@ public final class StandbyGroups {
 
     /** The groups that have a policy. Only looks at the specs' labels if there is none. */
     public static List<StandbyGroup> of(ClusterState state) {
-        if (!Feature.STANDBYS.existsIn(state.settings().format())) {
-            return List.of();
-        }
         for (ServiceSpec spec : state.specs()) {
             if (!spec.container().mounts().isEmpty() && StandbyPolicy.isDeclaredIn(spec.labels())) {
                 return new StandbyGroups(state).declared();

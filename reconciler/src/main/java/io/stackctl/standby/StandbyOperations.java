@@ -221,7 +221,7 @@ public final class StandbyOperations {
         List<LocalVolume> moved = install.volumes().stream()
                 .map(name -> after.volumes().get(name).orElseThrow())
                 .toList();
-        return new Outcome.Accepted(edit(moved, standby -> OldCopies.afterFailover(state, standby, failover)));
+        return new Outcome.Accepted(edit(moved, standby -> OldCopies.afterFailover(standby, failover)));
     }
 
     public static Outcome failPromotion(ClusterState state, Install install, String error, Instant now) {

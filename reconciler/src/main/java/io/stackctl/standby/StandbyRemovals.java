@@ -32,10 +32,8 @@ public final class StandbyRemovals {
         for (StandbyGroup group : groups) {
             group.names().stream()
                     .filter(names::contains)
-                    .forEach(
-                            name -> texts.add(
-                                    "volume " + name
-                                            + " loses its standby; to keep it, deploy with x-standby, which Docker's CLI and stackctl 1.0.0 ignore"));
+                    .forEach(name -> texts.add("volume " + name
+                            + " loses its standby; to keep it, deploy with x-standby, which Docker's CLI ignores"));
         }
         return texts;
     }

@@ -2,11 +2,8 @@ package io.stackctl.standby;
 
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.LocalVolume;
-import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
-import io.stackctl.cluster.format.Feature;
 import io.stackctl.cluster.standby.StandbyState;
-import io.stackctl.volume.VolumeReasons;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -110,14 +107,8 @@ public record StandbyStatus(
         if (group.source().isEmpty()) {
             return Optional.of("its services have data on several nodes");
         }
-        Optional<Node> source = group.source().flatMap(state.nodes()::get);
-        if (source.isPresent()
-                && !Feature.STANDBYS.existsIn(source.get().description().maxLogFormat())) {
-            return Optional.of("the daemon of node "
-                    + VolumeReasons.name(state, source.get().id()) + " is too old");
-        }
         return targets.anyEligible(group)
                 ? Optional.empty()
-                : Optional.of("no other node is active, upgraded and able to run its services");
+                : Optional.of("no other node is active and able to run its services");
     }
 }

@@ -5,7 +5,6 @@ import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.SpecKey;
-import io.stackctl.cluster.format.Feature;
 import io.stackctl.cluster.standby.StandbyState;
 import io.stackctl.schedule.NodeLoads;
 import io.stackctl.schedule.Scheduler;
@@ -54,8 +53,7 @@ public final class StandbyTargets {
         Node node = state.nodes().get(id).orElse(null);
         return node != null
                 && node.status().state() == Node.State.READY
-                && node.description().engine().isPresent()
-                && Feature.STANDBYS.existsIn(node.description().maxLogFormat());
+                && node.description().engine().isPresent();
     }
 
     /** The node for the group's next copy. */

@@ -97,7 +97,7 @@ final class Assignments {
                         network.ipv6()));
     }
 
-    /** A node that cannot encrypt, or is too old to know about encryption, gets no tunnel for an encrypted network. */
+    /** A node that cannot encrypt gets no tunnel for an encrypted network. */
     private static Optional<Tunnel> tunnel(ClusterState state, Network network, NodeId node) {
         return Endpoints.address(state, node)
                 .flatMap(_ -> network.vxlan())

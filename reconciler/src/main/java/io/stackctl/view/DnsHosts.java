@@ -39,9 +39,6 @@ final class DnsHosts {
     static Zones of(Zones zones, ClusterState state) {
         var hosts = new DnsHosts(zones);
         zones.byNetwork().keys().forEach(network -> hosts.changed.put(network, Table.empty()));
-        if (!state.settings().namesTasks()) {
-            return zones.withHosts(hosts.changed);
-        }
         state.networks().keys().forEach(network -> hosts.addAttached(state, network));
         state.tasks().values().forEach(task -> hosts.add(state, task));
         return zones.withHosts(hosts.changed);
@@ -61,12 +58,6 @@ final class DnsHosts {
             Collection<TaskKey> tasks,
             Collection<ServiceId> services,
             Collection<NetworkId> attachedNetworks) {
-        if (before.settings().namesTasks() != after.settings().namesTasks()) {
-            return of(zones, after);
-        }
-        if (!after.settings().namesTasks()) {
-            return zones;
-        }
         var touched = new TreeSet<>(tasks);
         for (var id : services) {
             if (!virtualIps(before, id).equals(virtualIps(after, id))) {

@@ -17,14 +17,14 @@ import java.util.SortedMap;
  *     service name resolves to the virtual IP and only {@code tasks.NAME} resolves to the tasks. If several stacks
  *     share the network, each name also has an entry per stack ({@link #ofStack}), so that tasks resolve it within
  *     their own stack. The full name of a service also has a marker entry ({@link #hasService})
- * @param hosts the containers on the network, by address; empty if the managers use a log format older than 6
+ * @param hosts the containers on the network, by address
  */
 public record DnsZone(SortedMap<String, List<Ipv4Address>> names, Table<Ipv4Address, DnsHost> hosts) {
     /** Separates a name from its stack. Neither can contain it. */
     private static final String STACK_SEPARATOR = "/";
 
     /**
-     * The prefix of the marker entries for service names. It must not contain a slash, because older nodes take a slash
+     * The prefix of the marker entries for service names. It must not contain a slash, because nodes take a slash
      * in any name to mean that several stacks share the network.
      */
     private static final String SERVICE_PREFIX = "service ";
@@ -39,8 +39,7 @@ public record DnsZone(SortedMap<String, List<Ipv4Address>> names, Table<Ipv4Addr
     }
 
     /**
-     * Whether a service on the network has this full name, in lower case, with or without tasks. Always false if the
-     * managers are too old to send the marker entries.
+     * Whether a service on the network has this full name, in lower case, with or without tasks.
      */
     public boolean hasService(String name) {
         return names.containsKey(serviceKey(name));

@@ -5,7 +5,6 @@ import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
-import io.stackctl.cluster.format.Feature;
 import io.stackctl.schedule.Constraints;
 import io.stackctl.schedule.Place;
 import io.stackctl.schedule.Slots;
@@ -215,15 +214,14 @@ final class GroupLocation {
     }
 
     /**
-     * Whether the task may have anonymous volumes created by the engine, whose location is not recorded. Assumed on a
-     * node with an older daemon, which does not report them.
+     * Whether the task may have anonymous volumes created by the engine, whose location is not recorded. Assumed until
+     * the node has reported since its upgrade, because the status that an old release stored does not list them.
      */
     private boolean mayHaveUnrecordedData(Task task) {
         return task.status().anonymousVolumes().values().stream().anyMatch(AnonymousVolumes::isEngineName)
                 || task.node()
                         .flatMap(state.nodes()::get)
-                        .filter(node -> !Feature.SHARED_NAMESPACES.existsIn(
-                                node.description().maxLogFormat()))
+                        .filter(node -> !node.hasSupportedDaemon())
                         .isPresent();
     }
 

@@ -86,7 +86,7 @@ public record VolumeAdoption(List<Change> changes, List<String> notes, List<Stri
 
     private static SortedMap<String, List<VolumeUse>> uses(ClusterState state, List<ServiceSpec> services) {
         var uses = new TreeMap<String, List<VolumeUse>>();
-        if (!state.settings().locatesVolumes() || state.nodes().size() < 2) {
+        if (state.nodes().size() < 2) {
             return uses;
         }
         for (var spec : services) {

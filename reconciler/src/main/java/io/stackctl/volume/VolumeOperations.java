@@ -173,9 +173,6 @@ public final class VolumeOperations {
     }
 
     private static Outcome begin(ClusterState state, List<LocalVolume> volumes, Transfer transfer) {
-        if (!state.settings().locatesVolumes()) {
-            return refused("the cluster does not record volume locations until all managers are upgraded");
-        }
         if (state.nodes()
                 .get(transfer.to())
                 .filter(node -> node.status().state() == Node.State.READY)

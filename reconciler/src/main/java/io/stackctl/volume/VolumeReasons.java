@@ -110,7 +110,7 @@ public final class VolumeReasons {
      */
     public static String writableCopyReason(String rejection) {
         return "has the data that tasks wrote to a bind-mounted directory, but cannot run the service: " + rejection
-                + "; upgrade or activate the node, keep the bind as it is with `x-bind: upload`, or save the files with"
+                + "; activate the node, keep the bind as it is with `x-bind: upload`, or save the files with"
                 + " `stackctl cp` and remove the service that wrote them";
     }
 

@@ -32,7 +32,7 @@ final class VolumeRecords {
 
     /** The mounts that tie the slot to a node, unless the engines report them as shared storage. */
     static List<VolumeMount> recordableMounts(ClusterState state, VolumeIndex index, ServiceSpec spec, Slot slot) {
-        if (!state.settings().locatesVolumes() || isDerivedFromGlobalService(state, index, spec)) {
+        if (isDerivedFromGlobalService(state, index, spec)) {
             return List.of();
         }
         return VolumeMount.of(spec, slot).stream()

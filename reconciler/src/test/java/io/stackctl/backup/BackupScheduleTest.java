@@ -20,7 +20,6 @@ import io.stackctl.cluster.SpecVersion;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackId;
 import io.stackctl.cluster.StackRevision;
-import io.stackctl.cluster.format.Feature;
 import io.stackctl.cluster.lineage.BackupLines;
 import io.stackctl.cluster.reason.RevisionOrigin;
 import io.stackctl.plan.Deploys;
@@ -280,7 +279,6 @@ class BackupScheduleTest {
 
     @Test
     void aRecreatedVolumeNeitherExpiresNorSilentlyGetsItsPredecessorsBackups() {
-        state = state.with(new Change.PutSettings(state.settings().withFormat(Feature.BACKUP_LINES.format())));
         repository("offsite", Optional.of("schedule=@hourly; keep-last=1"));
         deploy(Map.of());
         var all = new ArrayList<>(List.of(snapshot(-50), snapshot(-40)));
@@ -453,10 +451,6 @@ class BackupScheduleTest {
     void damageOutlastsBackupsAndPartialChecksUntilEverythingWasRead() {
         repository("offsite", Optional.of("schedule=@hourly"));
         deploy(Map.of());
-        assertThat(checksDue()).isEmpty();
-        assertThat(RepositoryDamage.record(state, "offsite", at(31), "bad pack"))
-                .isEmpty();
-        apply(List.of(new Change.PutSettings(state.settings().withFormat(9))));
         BackupJob check = checksDue().getFirst();
         finish(30, Optional.empty());
 
@@ -480,7 +474,6 @@ class BackupScheduleTest {
     @ValueSource(ints = {-100_000, 100_000})
     void aCheckClearsOnlyTheDamageThatWasKnownAtItsStartWhateverItsDate(int minute) {
         repository("offsite", Optional.of("schedule=@hourly"));
-        apply(List.of(new Change.PutSettings(state.settings().withFormat(9))));
         ClusterState undamaged = state;
         apply(RepositoryDamage.record(state, "offsite", at(minute), "bad pack"));
         ClusterState damaged = state;
@@ -514,9 +507,6 @@ class BackupScheduleTest {
         deployMount(writable, policy);
         assertThat(warnings()).isEmpty();
         assertThat(due(30).getFirst().source().hostPaths()).isEqualTo(Map.of("shop_path.srv.db", "/srv/db"));
-        reportAsShared("n0");
-        assertThat(warnings()).containsExactly(CoverageGap.Reason.OLD_DAEMON);
-        assertThat(due(30)).isEmpty();
     }
 
     @Test

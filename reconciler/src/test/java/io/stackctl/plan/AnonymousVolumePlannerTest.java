@@ -47,8 +47,7 @@ class AnonymousVolumePlannerTest {
 
     @BeforeEach
     void recordLocations() {
-        deploys.change(
-                new Change.PutSettings(deploys.state().settings().withFormat(8).waitingForVolumes(true)));
+        deploys.change(new Change.PutSettings(deploys.state().settings().waitingForVolumes(true)));
     }
 
     @Test

@@ -22,6 +22,7 @@ import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskId;
 import io.stackctl.cluster.TaskKey;
 import io.stackctl.cluster.Transaction;
+import io.stackctl.cluster.format.Feature;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Platform;
 import io.stackctl.spec.StackSpec;
@@ -60,7 +61,7 @@ public final class Deploys {
                         4_000_000_000L,
                         8L << 30,
                         Immutable.emptyMap(),
-                        1,
+                        Feature.MINIMUM_FORMAT,
                         Optional.of(new Node.Engine("28.0.0", "1.44", Immutable.emptyMap(), List.of(), List.of()))),
                 new Node.NodeStatus(Node.State.READY, "", "10.0.0.1"),
                 Instant.EPOCH,

@@ -20,9 +20,7 @@ class EncryptedPortTest {
 
     private final Deploys deploys = new Deploys("node-a", "node-b");
 
-    EncryptedPortTest() {
-        deploys.change(new Change.PutSettings(deploys.state().settings().withFormat(4)));
-    }
+    EncryptedPortTest() {}
 
     private static NetworkSpec encrypted(String name) {
         var options = Immutable.sorted(Map.of("encrypted", ""));

@@ -7,6 +7,7 @@ import io.stackctl.cluster.Grant;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.StoredImage;
 import io.stackctl.cluster.VisibleState;
+import io.stackctl.cluster.format.Feature;
 import io.stackctl.schedule.ImageVariants;
 import io.stackctl.spec.ContainerSpec;
 import io.stackctl.spec.Platform;
@@ -50,7 +51,7 @@ class ImageCatalogTest {
         return ImageCatalog.pinned(Specs.service("demo_web"), image, List.of());
     }
 
-    private void addNode(int formats) {
+    private void addNode() {
         var node = Deploys.node("a");
         var was = node.description();
         deploys.change(new Change.PutNode(new Node(
@@ -59,7 +60,7 @@ class ImageCatalogTest {
                 node.role(),
                 node.availability(),
                 node.labels(),
-                new Node.Description("a", was.platform(), 1, 1, was.generic(), formats, was.engine()),
+                new Node.Description("a", was.platform(), 1, 1, was.generic(), Feature.MINIMUM_FORMAT, was.engine()),
                 node.status(),
                 Instant.EPOCH,
                 Instant.EPOCH)));
@@ -114,7 +115,7 @@ class ImageCatalogTest {
 
     @Test
     void anUploadWaitsForItsDeployAndThenLivesAsLongAsItsSpec() {
-        addNode(7);
+        addNode();
         var used = push("demo", 1, false);
         var abandoned = push("demo", 2, false);
         assertThat(afterCollection(Deploys.NOW)).containsExactly(used.reference(), abandoned.reference());
@@ -128,7 +129,7 @@ class ImageCatalogTest {
 
     @Test
     void aStackCanNeitherUseNorSeeTheImageOfAnother() {
-        addNode(7);
+        addNode();
         var image = push("other", 1, true);
         for (var name : List.of(image.reference(), StoredReference.inEngine(image.reference()))) {
             var plan = deploys.accepted(Specs.stack("demo", service(name)), Deploys.PLAIN);
@@ -137,17 +138,6 @@ class ImageCatalogTest {
         }
         var grant = new Grant(Grant.Role.VIEW, List.of("demo"), List.of());
         assertThat(VisibleState.of(deploys.state(), grant).images()).isEmpty();
-    }
-
-    @Test
-    void aNodeWithAnOlderDaemonGetsNoTaskWithAStoredImage() {
-        addNode(6);
-
-        assertThat(deploys.refused(
-                        Specs.stack("demo", service(push("demo", 1, true).reference()))))
-                .singleElement()
-                .asString()
-                .contains("too old to load");
     }
 
     @Test
@@ -173,7 +163,7 @@ class ImageCatalogTest {
 
     @Test
     void anUploadOutlastsAnotherStackThatUsesTheSameImage() {
-        addNode(8);
+        addNode();
         var reference = deployUploadedImage();
         push("other", 1, false, "amd64");
         assertThat(afterCollection(Deploys.NOW)).containsExactly(reference, reference);
@@ -186,7 +176,7 @@ class ImageCatalogTest {
 
     @Test
     void anUploadOutlastsTheRemovalOfItsStackThatBeganEarlier() {
-        addNode(8);
+        addNode();
         var reference = deployUploadedImage();
         var stack = deploys.state().stacks().values().findFirst().orElseThrow();
         deploys.change(new Change.PutStack(stack.markedForRemoval()));
@@ -203,7 +193,7 @@ class ImageCatalogTest {
 
     @Test
     void anUploadOfAnImageThatItsStackUsesIsCollectedWithThatStack() {
-        addNode(8);
+        addNode();
         deployUploadedImage();
         push("demo", 1, false, "amd64");
 
@@ -212,7 +202,7 @@ class ImageCatalogTest {
     }
 
     @Test
-    void largeProjectFilesAreAnImageOfTheirStackAndNeedAnUpgradedNode() {
+    void largeProjectFilesAreAnImageOfTheirStack() {
         var id = "1".repeat(64);
         var reference =
                 StoredReference.of(ArchiveConfigs.IMAGE_NAME, id).orElseThrow().text();
@@ -231,9 +221,7 @@ class ImageCatalogTest {
                         false,
                         Deploys.NOW,
                         Optional.of(LATER))));
-        addNode(7);
-        assertThat(deploys.refused(stack)).singleElement().asString().contains("too old");
-        addNode(8);
+        addNode();
 
         upload.accept("other");
         assertThat(ImageCatalog.refusal(

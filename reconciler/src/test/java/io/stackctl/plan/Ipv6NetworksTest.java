@@ -16,8 +16,6 @@ import org.junit.jupiter.api.Test;
 
 /** Tests deploying networks with IPv6 enabled. */
 class Ipv6NetworksTest {
-    private static final int BEFORE = 4;
-    private static final int SINCE = 5;
 
     private final Deploys deploys = new Deploys("node-a");
 
@@ -44,10 +42,6 @@ class Ipv6NetworksTest {
         deploys.change(new Change.PutNode(node.with(node.description().with(Optional.of(path)), Deploys.NOW)));
     }
 
-    private void format(int format) {
-        deploys.change(new Change.PutSettings(deploys.state().settings().withFormat(format)));
-    }
-
     private List<Optional<NetworkSpec.Ipv6Pool>> made() {
         return deploys.state()
                 .networks()
@@ -59,7 +53,6 @@ class Ipv6NetworksTest {
 
     @Test
     void aNetworkKeepsWhatWasRequested() {
-        format(SINCE);
         var stack = stack(network("demo_default", "fd00:1:2:3::/64"));
         assertThat(deploys.accepted(stack, Deploys.PLAIN).warnings()).isEmpty();
         deploys.deploy(stack);
@@ -68,17 +61,11 @@ class Ipv6NetworksTest {
     }
 
     @Test
-    void beforeEveryManagerKnowsTheAddressesTheNetworkHasNoneAndKeepsItSo() {
-        format(BEFORE);
+    void aNetworkThatIsInUseWithoutIpv6StaysSo() {
         var stack = stack(network("demo_default", ""));
-        assertThat(deploys.accepted(stack, Deploys.PLAIN).warnings())
-                .singleElement()
-                .asString()
-                .contains("network demo_default has no IPv6 addresses because not every manager supports IPv6 yet");
-        deploys.deploy(stack);
+        deploys.deploy(stack(stack.networks().getFirst().withoutIpv6()));
         assertThat(made()).containsExactly(Optional.empty());
 
-        format(SINCE);
         var again = deploys.accepted(stack, Deploys.PLAIN);
         assertThat(again.changes()).isEmpty();
         assertThat(again.warnings())
@@ -89,7 +76,6 @@ class Ipv6NetworksTest {
 
     @Test
     void aClientThatDeploysLearnsWhichHostsHaveNone() {
-        format(SINCE);
         deploys.change(new Change.PutNode(Deploys.node("node-b")));
         assertThat(deploys.accepted(stack(network("demo_default", "")), Deploys.PLAIN)
                         .warnings())
@@ -99,7 +85,6 @@ class Ipv6NetworksTest {
 
     @Test
     void aSubnetHasRoomIsForNetworksAndBelongsToOne() {
-        format(SINCE);
         deploys.deploy(stack(network("demo_default", "fd00:1:2:3::/64")));
         assertThat(refused("fd00:1:2:4::/112"))
                 .isEqualTo(

@@ -106,9 +106,6 @@ class NetworkPlansTest {
         assertThat(NetworkPlans.warnings(deploys.state(), secret)).isEmpty();
 
         deploys.change(new Change.PutNode(Deploys.node("node-b")));
-        assertThat(refused(secret))
-                .startsWith("network \"a\": not every manager supports the option \"encrypted\" yet");
-        deploys.change(new Change.PutSettings(deploys.state().settings().withFormat(4)));
         assertThat(NetworkPlans.warnings(deploys.state(), secret))
                 .containsExactly(
                         "network a is encrypted, but no node has WireGuard: all of its tasks are scheduled on one node");
@@ -124,7 +121,6 @@ class NetworkPlansTest {
     @Test
     void aNetworkThatWasCreatedBeforeStaysReadableAndEachDeployReportsIt() {
         deploys.change(new Change.PutNode(Deploys.node("node-b")));
-        deploys.change(new Change.PutSettings(deploys.state().settings().withFormat(4)));
         var stack = Specs.withNetworks(Specs.stack("demo", Specs.service("demo_web", "demo_a")), encrypted("demo_a"));
         deploys.deploy(stack);
         var old = deploys.state().networks().values().findFirst().orElseThrow();

@@ -32,16 +32,16 @@ class NewVolumePlacementTest {
 
     @BeforeEach
     void addNodes() {
-        deploys.change(new Change.PutSettings(deploys.state().settings().withFormat(ArchiveConfigs.SYNC_FORMAT)));
-        deploys.change(new Change.PutNode(node("node-a", ArchiveConfigs.FORMAT)));
-        deploys.change(new Change.PutNode(node("node-b", ArchiveConfigs.SYNC_FORMAT)));
+        deploys.change(new Change.PutNode(Deploys.node("node-a")));
+        deploys.change(new Change.PutNode(Deploys.node("node-b")));
     }
 
     @Test
-    void theDeployIsRefusedWhileTheNodeOfACopyIsTooOld() {
+    void theDeployIsRefusedWhileTheNodeOfACopyIsExcluded() {
         runWithCopy();
+        var elsewhere = Specs.constrained(service("web", CONF), "node.hostname==node-b");
 
-        assertThat(deploys.refused(synced()))
+        assertThat(deploys.refused(withArchive(elsewhere, ArchiveConfigs.SYNCED)))
                 .singleElement()
                 .asString()
                 .contains("node-a", "has the data that tasks wrote");
@@ -50,10 +50,8 @@ class NewVolumePlacementTest {
     @Test
     void theTaskWaitsWhileTheNodeOfACopyIsPaused() {
         runWithCopy();
-        var upgraded = node("node-a", ArchiveConfigs.SYNC_FORMAT);
-        deploys.change(new Change.PutNode(upgraded));
         deploys.deploy(synced());
-        deploys.change(new Change.PutNode(upgraded.with(Node.Availability.PAUSE, Deploys.NOW)));
+        deploys.change(new Change.PutNode(Deploys.node("node-a").with(Node.Availability.PAUSE, Deploys.NOW)));
 
         var state = deploys.state();
         var key = state.services().values().findFirst().orElseThrow().spec();
@@ -120,14 +118,5 @@ class NewVolumePlacementTest {
                 Optional.empty(),
                 Immutable.sorted(labels),
                 Optional.empty());
-    }
-
-    private static Node node(String name, int format) {
-        var node = Deploys.node(name);
-        var old = node.description();
-        return node.with(
-                new Node.Description(
-                        name, old.platform(), old.nanoCpus(), old.memoryBytes(), old.generic(), format, old.engine()),
-                Deploys.NOW);
     }
 }

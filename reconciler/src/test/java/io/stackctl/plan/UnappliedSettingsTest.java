@@ -14,7 +14,6 @@ import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.Placement;
 import io.stackctl.spec.PortSpec;
 import io.stackctl.spec.ServiceSpec;
-import io.stackctl.spec.archive.ArchiveConfigs;
 import io.stackctl.volume.VolumeScheduler;
 import java.util.List;
 import java.util.Map;
@@ -33,9 +32,7 @@ class UnappliedSettingsTest {
     private final Deploys deploys = new Deploys("node-a");
 
     @BeforeEach
-    void locateVolumes() {
-        deploys.change(new Change.PutSettings(deploys.state().settings().withFormat(ArchiveConfigs.SYNC_FORMAT)));
-    }
+    void locateVolumes() {}
 
     @Test
     void aDeviceOrAPluginDoesNotReleaseATaskFromItsData() {

@@ -50,8 +50,8 @@ class VolumeWarningsTest {
         assertThat(two.accepted(stack, Deploys.PLAIN).warnings())
                 .singleElement()
                 .satisfies(text -> assertThat(text)
-                        .startsWith("service demo_db may run on 2 nodes, and each has its own local volume demo_data")
-                        .contains("placement constraint"));
+                        .startsWith("service demo_db starts with empty volumes (demo_data) on another node")
+                        .contains("--volume-failover=false"));
         running(two, stack);
         assertThat(two.accepted(stack, Deploys.PLAIN).warnings()).isEmpty();
     }

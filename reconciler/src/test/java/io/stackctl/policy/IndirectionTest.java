@@ -179,14 +179,11 @@ class IndirectionTest {
 
     @Test
     void aSpecHasTheScopeOfTheClientThatChoseWhatItRuns() {
-        var current = STATE.with(new Change.PutSettings(STATE.settings().withFormat(DeployScope.FORMAT)));
-        var older = STATE.with(new Change.PutSettings(STATE.settings().withFormat(DeployScope.FORMAT - 1)));
-        var ofClient = current.with(SpecPolicy.withScope(grant(), current, put("shop", WEB)));
-        var ofAdmin = current.with(SpecPolicy.withScope(Grant.ADMIN, current, put("shop", WEB)));
+        var ofClient = STATE.with(SpecPolicy.withScope(grant(), STATE, put("shop", WEB)));
+        var ofAdmin = STATE.with(SpecPolicy.withScope(Grant.ADMIN, STATE, put("shop", WEB)));
         var restarted = WEB.withForceUpdate(1);
         var changed = Records.with(WEB, "container.image", "nginx:2");
 
-        assertThat(scope(older, grant(), WEB)).isEmpty();
         assertThat(scope(ofAdmin, grant(), restarted)).isEmpty();
         assertThat(scope(ofAdmin, grant(), changed)).contains(new DeployScope(List.of("shop"), List.of()));
         assertThat(scope(ofClient, Grant.ADMIN, restarted)).isPresent();

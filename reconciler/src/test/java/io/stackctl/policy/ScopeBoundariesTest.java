@@ -20,6 +20,7 @@ import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackId;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.Trust;
+import io.stackctl.cluster.format.Feature;
 import io.stackctl.cluster.reason.RevisionOrigin;
 import io.stackctl.spec.DeployScope;
 import io.stackctl.spec.Immutable;
@@ -38,7 +39,7 @@ import org.junit.jupiter.api.Test;
 /** Tests the scope that a spec keeps over time, and the names that belong to other stacks. */
 class ScopeBoundariesTest {
     private static final ClusterState SCOPED =
-            STATE.with(new Change.PutSettings(STATE.settings().withFormat(DeployScope.FORMAT)));
+            STATE.with(new Change.PutSettings(STATE.settings().withFormat(Feature.MINIMUM_FORMAT)));
 
     @Test
     void aClientWithFewerPermissionsDoesNotNarrowTheScopeOfWhatItRestarts() {

@@ -6,7 +6,6 @@ import io.stackctl.cluster.BackupStatus;
 import io.stackctl.cluster.Bytes;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterProblem;
-import io.stackctl.cluster.ClusterSettings;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Grant;
 import io.stackctl.cluster.Node;
@@ -28,7 +27,7 @@ class ClusterProblemsTest {
     private static final Instant NOW = Instant.EPOCH;
     private static final Webhook WEBHOOK = Webhook.of("test", Webhook.Type.JSON, Bytes.of(new byte[0]));
 
-    private static Problems problems(int format) {
+    private static Problems problems() {
         var failure = Optional.of(new BackupStatus.Failure(NOW, 1, "full"));
         var backup = new BackupStatus(
                 "far",
@@ -40,7 +39,6 @@ class ClusterProblemsTest {
                 failure);
         return Problems.of(
                 ClusterState.EMPTY.with(List.of(
-                        new Change.PutSettings(ClusterSettings.INITIAL.withFormat(format)),
                         new Change.PutNode(Deploys.node("n1").with(Node.NodeStatus.ready("", SyncState.EXCLUDED), NOW)),
                         quarantine("bank"),
                         quarantine("shop"),
@@ -78,25 +76,16 @@ class ClusterProblemsTest {
 
     @Test
     void aScopedRoleSeesOnlyTheNodesAndItsOwnStacks() {
-        assertThat(problems(9).visibleTo(viewer("shop"))).map(Problem::subject).containsExactly("n1", "shop");
-        assertThat(problems(9).visibleTo(viewer("*"))).map(Problem::subject).containsExactly("n1", "bank", "shop");
-        assertThat(problems(9).visibleTo(Grant.ADMIN))
+        assertThat(problems().visibleTo(viewer("shop"))).map(Problem::subject).containsExactly("n1", "shop");
+        assertThat(problems().visibleTo(viewer("*"))).map(Problem::subject).containsExactly("n1", "bank", "shop");
+        assertThat(problems().visibleTo(Grant.ADMIN))
                 .map(Problem::subject)
                 .containsExactly("n1", "bank", "shop", "far");
     }
 
     @Test
-    void newKindsAreQueuedOnlyOnceEveryManagerDetectsThem() {
-        Webhook mixed = notified(WEBHOOK, problems(8));
-        assertThat(mixed.openProblems()).map(ClusterProblem::kind).containsExactly("backup");
-        assertThat(notified(mixed, problems(9)).queue())
-                .map(sent -> sent.problem().kind())
-                .containsExactly("backup", "node-out-of-sync", "quarantined", "quarantined");
-    }
-
-    @Test
     void aNewLeaderDoesNotResolveWhatItHasYetToDetect() {
-        Webhook firing = notified(WEBHOOK, problems(9));
+        Webhook firing = notified(WEBHOOK, problems());
         Problems none = Problems.of(ClusterState.EMPTY, NOW);
         assertThat(notified(firing, none).openProblems()).isEmpty();
 
@@ -104,5 +93,21 @@ class ClusterProblemsTest {
         assertThat(notified(firing, none).openProblems())
                 .map(ClusterProblem::subject)
                 .containsExactly("n1", "bank", "shop");
+    }
+
+    @Test
+    void newKindsAreQueuedOnlyOnceEveryManagerDetectsThem() {
+        assertThat(queuedKinds(13)).containsExactly("quarantined");
+        assertThat(queuedKinds(14)).containsExactlyInAnyOrder("quarantined", "firewall-bypassed");
+    }
+
+    private static List<String> queuedKinds(int format) {
+        var problems = new Problems(format);
+        for (var kind : List.of(ProblemKind.QUARANTINED, ProblemKind.FIREWALL_BYPASSED)) {
+            problems.add(new Problem(kind, "a", Problem.Severity.WARNING, "a", "", "text", Remedy.of("fix it")));
+        }
+        return notified(WEBHOOK, problems).queue().stream()
+                .map(sent -> sent.problem().kind())
+                .toList();
     }
 }

@@ -11,6 +11,7 @@ import io.stackctl.cluster.Grant;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Trust;
 import io.stackctl.cluster.Webhook;
+import io.stackctl.cluster.format.Feature;
 import io.stackctl.plan.Deploys;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,7 +31,7 @@ class ExpiryProblemsTest {
         return new Trust.Client(new ClientId(id), "ci", day(from), day(to), "root", DEPLOY);
     }
 
-    private static ClusterState cluster(int format, Trust.Client... clients) {
+    private static ClusterState cluster(Trust.Client... clients) {
         var trust = new Trust(
                 "root",
                 Optional.empty(),
@@ -42,12 +43,13 @@ class ExpiryProblemsTest {
                 Optional.empty(),
                 List.of(clients));
         return ClusterState.EMPTY.with(List.of(
-                new Change.PutSettings(ClusterSettings.INITIAL.withFormat(format)), new Change.PutTrust(trust)));
+                new Change.PutSettings(ClusterSettings.INITIAL.withFormat(Feature.MINIMUM_FORMAT)),
+                new Change.PutTrust(trust)));
     }
 
     @Test
     void adminsAreWarnedWithACommandThatKeepsTheGrant() {
-        var state = cluster(12, client("a", 0, 30));
+        var state = cluster(client("a", 0, 30));
         assertThat(Problems.of(state, day(22)).active()).isEmpty();
         var problems = Problems.of(state, day(23));
         assertThat(problems.visibleTo(DEPLOY)).isEmpty();
@@ -60,15 +62,14 @@ class ExpiryProblemsTest {
         var webhook = Webhook.of("test", Webhook.Type.JSON, EMPTY);
         var old = client("a", 0, 30);
         for (int number : List.of(23, 24, 30, 31)) {
-            webhook = NotificationQueue.updated(
-                    webhook, Problems.of(cluster(12, old), day(number)), day(number), () -> "id");
+            webhook =
+                    NotificationQueue.updated(webhook, Problems.of(cluster(old), day(number)), day(number), () -> "id");
         }
         assertThat(webhook.queue()).hasSize(2);
-        var replaced = Problems.of(cluster(12, old, client("b", 32, 62)), day(32));
+        var replaced = Problems.of(cluster(old, client("b", 32, 62)), day(32));
         assertThat(NotificationQueue.updated(webhook, replaced, day(32), () -> "id")
                         .openProblems())
                 .isEmpty();
-        assertThat(Problems.of(cluster(11, old), day(23)).forWebhooks()).isEmpty();
     }
 
     @Test
@@ -82,20 +83,19 @@ class ExpiryProblemsTest {
 
     private static List<Problem> problemsAfterIssuing(Grant.Role role, String... stacks) {
         var later = client("b", 24, 54).withGrant(new Grant(role, List.of(stacks), List.of()));
-        return Problems.of(cluster(12, client("a", 0, 30), later), day(25)).active();
+        return Problems.of(cluster(client("a", 0, 30), later), day(25)).active();
     }
 
     @Test
     void shortLivedAndLongExpiredCertificatesAreNotReported() {
-        assertThat(Problems.of(cluster(12, client("a", 0, 1)), day(1)).active()).isEmpty();
-        assertThat(Problems.of(cluster(12, client("a", 0, 30)), day(44)).active())
-                .isEmpty();
+        assertThat(Problems.of(cluster(client("a", 0, 1)), day(1)).active()).isEmpty();
+        assertThat(Problems.of(cluster(client("a", 0, 30)), day(44)).active()).isEmpty();
     }
 
     @Test
     void aNodeThatStaysDownIsReportedBeforeItsCertificateCanExpire() {
         var down = Deploys.node("n1").with(new Node.NodeStatus(Node.State.DOWN, "", "", Optional.empty()), day(0));
-        var state = cluster(12).with(List.of(new Change.PutNode(down)));
+        var state = cluster().with(List.of(new Change.PutNode(down)));
         assertThat(Problems.of(state, day(1)).active())
                 .extracting(Problem::kind)
                 .containsExactly(ProblemKind.NODE_DOWN);

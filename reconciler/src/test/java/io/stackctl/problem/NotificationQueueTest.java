@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.Bytes;
 import io.stackctl.cluster.Webhook;
+import io.stackctl.cluster.format.Feature;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +17,7 @@ class NotificationQueueTest {
     private int lastId;
 
     private static Problems nodesDown(int count) {
-        var problems = new Problems(Webhook.FORMAT);
+        var problems = new Problems(Feature.MINIMUM_FORMAT);
         IntStream.range(0, count).forEach(node -> problems.add(problem("n" + node, "")));
         return problems;
     }
@@ -83,7 +84,7 @@ class NotificationQueueTest {
 
     @Test
     void aMessageIsOneShortLineWithoutTheOutputOfAHealthCheck() {
-        var problems = new Problems(Webhook.FORMAT);
+        var problems = new Problems(Feature.MINIMUM_FORMAT);
         problems.add(problem("web\nforged", "exit 1: dockerexec: unhealthy container: password=hunter2"));
         problems.add(problem("web", Character.toString(0x1F600).repeat(10_000)));
         assertThat(problems.forWebhooks().getFirst().subject()).isEqualTo("web forged");

@@ -16,6 +16,7 @@ import io.stackctl.cluster.SpecVersion;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskAddress;
 import io.stackctl.cluster.TransitPort;
+import io.stackctl.cluster.format.Feature;
 import io.stackctl.plan.Specs;
 import io.stackctl.rollout.VirtualIps;
 import io.stackctl.spec.EndpointMode;
@@ -37,7 +38,7 @@ class ServiceAllocationTest {
     private static final ServiceId OTHER = new ServiceId("other");
 
     private ClusterState state = ClusterState.EMPTY.with(List.of(
-            new Change.PutSettings(ClusterSettings.INITIAL.withFormat(2)),
+            new Change.PutSettings(ClusterSettings.INITIAL.withFormat(Feature.MINIMUM_FORMAT)),
             new Change.PutNetwork(network("back", "10.9.0.0/24")),
             new Change.PutNetwork(network("front", "10.8.0.0/24"))));
 
@@ -138,11 +139,12 @@ class ServiceAllocationTest {
     }
 
     @Test
-    void servicesOfBeforeGetTheirsOnceEveryManagerCanKeepThem() {
-        put(new Change.PutSettings(state.settings().withFormat(1)));
+    void aServiceThatWasStoredWithoutAnAddressGetsOne() {
         deploy(on("back"));
+        var stored = state.services().values().findFirst().orElseThrow();
+        state = state.with(new Change.PutService(stored.withoutAddress(new NetworkId("back"))));
         assertThat(addresses()).isEmpty();
-        put(new Change.PutSettings(state.settings().withFormat(2)));
+        put(new Change.PutSettings(state.settings()));
         assertThat(addresses()).hasSize(1);
     }
 

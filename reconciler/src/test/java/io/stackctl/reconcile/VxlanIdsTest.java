@@ -9,6 +9,7 @@ import io.stackctl.cluster.DataPath;
 import io.stackctl.cluster.Network;
 import io.stackctl.cluster.NetworkId;
 import io.stackctl.cluster.Vxlan;
+import io.stackctl.cluster.format.Feature;
 import io.stackctl.plan.Deploys;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.NetworkSpec;
@@ -19,7 +20,8 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the MTU chosen for a new network. */
 class VxlanIdsTest {
-    private ClusterState state = ClusterState.EMPTY.with(new Change.PutSettings(ClusterSettings.INITIAL.withFormat(4)));
+    private ClusterState state =
+            ClusterState.EMPTY.with(new Change.PutSettings(ClusterSettings.INITIAL.withFormat(Feature.MINIMUM_FORMAT)));
 
     @Test
     void packetsFitTheSmallestNetworkCard() {

@@ -7,7 +7,6 @@ import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Slot;
-import io.stackctl.option.LabelSetting;
 import io.stackctl.spec.Platform;
 import io.stackctl.spec.PortSpec.Protocol;
 import io.stackctl.spec.ServiceSpec;
@@ -15,7 +14,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
@@ -27,12 +25,6 @@ class FiltersTest {
 
     private static final Node ONE = Nodes.node("id1", "zone=a");
     private static final Node TWO = Nodes.node("id2", "zone=b");
-
-    private static ServiceSpec withTmpfsOptions() {
-        var spec = Specs.plain();
-        return spec.withContainer(spec.container()
-                .withLabels(new TreeMap<>(Map.of(LabelSetting.TMPFS_OPTIONS.label("/cache"), "uid=33"))));
-    }
 
     @TestFactory
     List<DynamicTest> single() {
@@ -63,31 +55,6 @@ class FiltersTest {
                                 List.of(Nodes.in(Nodes.node("id0"), Node.State.DOWN), ONE, TWO),
                                 "no suitable node (scheduling constraints not satisfied on 2 nodes; 1 node not"
                                         + " available for new tasks)"),
-                        new Case(
-                                "hooks need a current daemon",
-                                Specs.hooked(),
-                                List.of(ONE, Nodes.reading(TWO, 7)),
-                                "id2"),
-                        new Case(
-                                "tmpfs options need a daemon that applies them",
-                                withTmpfsOptions(),
-                                List.of(Nodes.reading(ONE, 12), Nodes.reading(TWO, 13)),
-                                "id2"),
-                        new Case(
-                                "one old daemon",
-                                Specs.hooked(),
-                                List.of(Nodes.reading(ONE, 6)),
-                                "no suitable node (outdated daemon on 1 node)"),
-                        new Case(
-                                "two old daemons",
-                                Specs.hooked(),
-                                List.of(ONE, TWO),
-                                "no suitable node (outdated daemon on 2 nodes)"),
-                        new Case(
-                                "uploaded files",
-                                Specs.withUpload(),
-                                List.of(Nodes.reading(ONE, 6), Nodes.reading(TWO, 7)),
-                                "id2"),
                         new Case("enough memory", memory(8192), List.of(ONE), "id1"),
                         new Case(
                                 "too little memory",

@@ -4,6 +4,7 @@ import io.stackctl.cluster.DataPath;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeCondition;
 import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.format.Feature;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Platform;
 import java.time.Instant;
@@ -44,7 +45,7 @@ public final class Nodes {
                         4_000_000_000L,
                         8192 * MIB,
                         Immutable.emptyMap(),
-                        1,
+                        Feature.MINIMUM_FORMAT,
                         Optional.of(engine())),
                 new Node.NodeStatus(Node.State.READY, "", "10.1.0.1:2377"),
                 Instant.EPOCH,
@@ -70,20 +71,12 @@ public final class Nodes {
         return describe(
                 node,
                 new Node.Description(
-                        old.hostname(), old.platform(), nanoCpus, memoryBytes, old.generic(), 1, old.engine()));
-    }
-
-    public static Node reading(Node node, int formats) {
-        var old = node.description();
-        return describe(
-                node,
-                new Node.Description(
                         old.hostname(),
                         old.platform(),
-                        old.nanoCpus(),
-                        old.memoryBytes(),
+                        nanoCpus,
+                        memoryBytes,
                         old.generic(),
-                        formats,
+                        Feature.MINIMUM_FORMAT,
                         old.engine()));
     }
 
@@ -97,7 +90,7 @@ public final class Nodes {
                         old.nanoCpus(),
                         old.memoryBytes(),
                         old.generic(),
-                        1,
+                        Feature.MINIMUM_FORMAT,
                         Optional.of(engine)));
     }
 
@@ -111,7 +104,7 @@ public final class Nodes {
                         old.nanoCpus(),
                         old.memoryBytes(),
                         old.generic(),
-                        1,
+                        Feature.MINIMUM_FORMAT,
                         old.engine()));
     }
 
@@ -125,7 +118,7 @@ public final class Nodes {
                         old.nanoCpus(),
                         old.memoryBytes(),
                         Immutable.sorted(generic),
-                        1,
+                        Feature.MINIMUM_FORMAT,
                         old.engine()));
     }
 

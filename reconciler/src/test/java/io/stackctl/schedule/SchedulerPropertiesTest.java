@@ -111,7 +111,6 @@ class SchedulerPropertiesTest {
                     random.nextInt(1, 5) * 1024L * Nodes.MIB);
             nodes[i] = switch (random.nextInt(9)) {
                 case 8 -> Nodes.withWireguard(node);
-                case 7 -> Nodes.reading(node, 7);
                 case 0 -> Nodes.in(node, Node.State.DOWN);
                 case 1 -> node.with(Node.Availability.PAUSE, Instant.EPOCH);
                 case 2 -> Nodes.on(node, "linux", "aarch64");

@@ -3,9 +3,7 @@ package io.stackctl.schedule;
 import io.stackctl.spec.Command;
 import io.stackctl.spec.Constraint;
 import io.stackctl.spec.ContainerSpec;
-import io.stackctl.spec.ContentVersion;
 import io.stackctl.spec.EndpointMode;
-import io.stackctl.spec.FileReference;
 import io.stackctl.spec.Hooks;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.LogDriver;
@@ -23,7 +21,6 @@ import io.stackctl.spec.Resources;
 import io.stackctl.spec.Restart;
 import io.stackctl.spec.Rollout;
 import io.stackctl.spec.ServiceSpec;
-import io.stackctl.spec.archive.ArchiveConfigs;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -118,12 +115,6 @@ public final class Specs {
                 List.of(),
                 List.of(),
                 Optional.of(new LogDriver(name, Immutable.emptyMap())));
-    }
-
-    static ServiceSpec withUpload() {
-        var version = new ContentVersion("1").templated(Optional.of(ArchiveConfigs.DRIVER));
-        var upload = new FileReference("files.conf", Optional.of(version), "/conf", "0", "0", ArchiveConfigs.READ_ONLY);
-        return plain().withContainer(plain().container().withFiles(List.of(), List.of(upload)));
     }
 
     static ServiceSpec hooked() {

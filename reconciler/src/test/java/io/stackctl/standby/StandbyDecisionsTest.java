@@ -57,7 +57,7 @@ class StandbyDecisionsTest {
     @BeforeEach
     void createCluster() {
         var labels = Map.of(StandbyPolicy.LABEL + "/data", "interval=60s; failover=auto; max_age=300s");
-        apply(new Change.PutSettings(ClusterSettings.INITIAL.withFormat(StandbyPolicy.FORMAT)));
+        apply(new Change.PutSettings(ClusterSettings.INITIAL.withFormat(Feature.MINIMUM_FORMAT)));
         apply(new Change.PutNode(node(A)));
         apply(new Change.PutNode(node(B)));
         apply(new Change.PutSpec(
@@ -122,8 +122,6 @@ class StandbyDecisionsTest {
 
     @Test
     void aMissingImageHoldsBackASwitchoverButNeitherCopiesNorAFailover() {
-        upgradeManagers();
-        apply(new Change.PutNode(Nodes.reading(node(B), Feature.IMAGE_PREFETCH.format())));
         apply(new Change.PutNode(node(A).with(Node.Availability.DRAIN, START)));
         accept(GroupImages.recordCheck(state, "data", B, Optional.of("no image")));
 
@@ -141,19 +139,6 @@ class StandbyDecisionsTest {
         accept(GroupImages.recordCheck(state, "data", B, Optional.empty()));
         assertThat(StandbyWork.dueSwitchovers(state, later)).hasSize(1);
         assertThat(standbyProblems()).noneMatch(message -> message.contains("image"));
-    }
-
-    @Test
-    void anOlderNodeIsReportedOnceTheManagersAreUpgraded() {
-        var manual = Map.of(StandbyPolicy.LABEL + "/data", "interval=60s; failover=manual");
-        apply(new Change.PutSpec(
-                new SpecKey(SERVICE, VERSION), Specs.localVolume("data").withLabels(Immutable.sorted(manual))));
-        accept(GroupImages.recordCheck(state, "data", B, Optional.of("older managers cannot store this")));
-        assertThat(standbyProblems()).isEmpty();
-
-        upgradeManagers();
-
-        assertThat(standbyProblems()).singleElement().asString().contains("too old to pull");
     }
 
     @Test
@@ -238,17 +223,13 @@ class StandbyDecisionsTest {
     }
 
     private String failoverAdvice(boolean lossless) {
-        store(COPIED.withFailover(new StandbyState.Failover("b", "a", START, START, lossless)));
+        store(OldCopies.afterFailover(COPIED, new StandbyState.Failover("b", "a", START, START, lossless)));
         apply(new Change.PutVolume(state.volumes().get("data").orElseThrow().with(B, LocalVolume.Copy.RETIRED)));
         return Problems.of(state, START).active().stream()
                 .filter(problem -> problem.kind() == ProblemKind.VOLUME_FAILOVER)
                 .map(problem -> problem.message() + "; " + problem.remedy().text())
                 .findFirst()
                 .orElseThrow();
-    }
-
-    private void upgradeManagers() {
-        apply(new Change.PutSettings(state.settings().withFormat(Feature.IMAGE_PREFETCH.format())));
     }
 
     private void accept(Outcome outcome) {
@@ -279,7 +260,7 @@ class StandbyDecisionsTest {
     }
 
     private static Node node(NodeId id) {
-        return Nodes.reading(Nodes.node(id.value()), StandbyPolicy.FORMAT);
+        return Nodes.node(id.value());
     }
 
     private void lose(NodeId id) {

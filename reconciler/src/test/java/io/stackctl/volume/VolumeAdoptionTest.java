@@ -22,8 +22,6 @@ import org.junit.jupiter.api.Test;
 
 /** Volumes that the engines have and the cluster does not know, on three nodes. */
 class VolumeAdoptionTest {
-    /** The first log format that records the location of volumes. */
-    private static final int VOLUME_FORMAT = 7;
 
     @Test
     void aNodeThatDoesNotRespondHoldsUpOnlyAVolumeThatNoOtherNodeHas() {
@@ -76,7 +74,6 @@ class VolumeAdoptionTest {
         found.put(new NodeId("n0"), new TreeMap<>());
         found.put(new NodeId("n1"), new TreeMap<>(onSecondNode));
         var cluster = new Deploys("n0", "n1", "n2");
-        cluster.change(new Change.PutSettings(cluster.state().settings().withFormat(VOLUME_FORMAT)));
         cluster.change(new Change.PutNode(Deploys.node("n2").with(new Node.NodeStatus(silent, "", ""), Instant.EPOCH)));
         var spec = Specs.labels(Specs.service("db"), Namespace.LABEL, "a").withMode(new Mode.Replicated(1));
         var mount = new MountSpec.Volume(

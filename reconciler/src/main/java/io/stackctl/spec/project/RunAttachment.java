@@ -4,8 +4,7 @@ import io.stackctl.spec.ServiceSpec;
 import java.util.TreeMap;
 
 /**
- * Marks a one-off service whose container starts only once its client is attached. The mark is a service label: an older node
- * ignores it, and starts the container at once with a closed stdin.
+ * Marks a one-off service whose container starts only once its client is attached.  The mark is a service label.
  */
 public enum RunAttachment {
     NONE,

@@ -1,14 +1,11 @@
 package io.stackctl.simulation.invariant;
 
 import io.stackctl.cluster.Change;
-import io.stackctl.cluster.NetworkId;
 import io.stackctl.cluster.NodeId;
-import io.stackctl.cluster.TaskKey;
 import io.stackctl.cluster.TaskTable;
+import io.stackctl.cluster.format.Feature;
 import io.stackctl.simulation.engine.World;
 import io.stackctl.view.Comparisons;
-import io.stackctl.view.DnsZone;
-import io.stackctl.view.Frontend;
 import io.stackctl.view.LastChanges;
 import io.stackctl.view.NodePicture;
 import io.stackctl.view.PictureDelta;
@@ -101,37 +98,16 @@ public final class DesiredStateConsistent implements Invariant {
         return next;
     }
 
-    /** An agent that supports only format 1 gets the same DNS names and the same backends for each published port. */
-    private void sendOlder(NodeId node, Optional<NodePicture> before, NodePicture nodeState) throws DecodeException {
-        var message = before.map(old ->
-                        DesiredNodeStateCodec.toMessage(PictureDelta.between(old, nodeState, Comparisons.UNCACHED)))
-                .orElseGet(() -> DesiredNodeStateCodec.toMessage(nodeState))
-                .setRevision(nodeState.revision().value())
-                .build();
-        var received = DesiredNodeStateCodec.fromMessage(
-                FieldFormats.withoutNewerFields(message, 1), node, Optional.ofNullable(toldOlder.get(node)));
+    /** An agent of the oldest supported release gets the same DNS names and the same backends for each published port. */
+    private void checkOlder(NodeId node, NodePicture nodeState, NodePicture received) {
         Violation.unless(
-                serviceNames(received).equals(serviceNames(nodeState))
-                        && behindPorts(received).equals(behindPorts(nodeState)),
+                received.zones().equals(nodeState.zones())
+                        && received.frontends().equals(nodeState.frontends()),
                 "older node %s was sent %s, but decoded %s",
                 node,
                 nodeState,
                 received);
         toldOlder.put(node, received);
-    }
-
-    /** Returns the zones without their hosts, which were added in format 6. */
-    private static SortedMap<NetworkId, DnsZone> serviceNames(NodePicture nodeState) {
-        var zones = new TreeMap<>(nodeState.zones());
-        zones.replaceAll((_, zone) -> new DnsZone(zone.names()));
-        return zones;
-    }
-
-    private static List<List<TaskKey>> behindPorts(NodePicture nodeState) {
-        return nodeState.frontends().stream()
-                .map(frontend ->
-                        frontend.backends().stream().map(Frontend.Backend::task).toList())
-                .toList();
     }
 
     /** Sends the state as an agent receives it: in full at first, then as deltas. */
@@ -146,7 +122,13 @@ public final class DesiredStateConsistent implements Invariant {
             var received = DesiredNodeStateCodec.fromMessage(message, node, before);
             Violation.unless(received.equals(nodeState), "%s was sent %s, but decoded %s", node, nodeState, received);
             reported.put(node, received);
-            sendOlder(node, before, nodeState);
+            checkOlder(
+                    node,
+                    nodeState,
+                    DesiredNodeStateCodec.fromMessage(
+                            FieldFormats.withoutNewerFields(message, Feature.MINIMUM_FORMAT),
+                            node,
+                            Optional.ofNullable(toldOlder.get(node))));
         } catch (DecodeException e) {
             throw new Violation(node + " cannot decode its desired state: " + e);
         }

@@ -14,7 +14,6 @@ import io.stackctl.simulation.operator.DataLedger;
 import io.stackctl.simulation.operator.OperatorCommand;
 import io.stackctl.simulation.operator.OperatorScenario;
 import io.stackctl.simulation.operator.OperatorScript;
-import io.stackctl.simulation.operator.StandbyScript;
 import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.Pace;
 import io.stackctl.spec.ServiceSpec;
@@ -37,9 +36,7 @@ class PlantedVolumeBugTest {
 
     @Test
     void aReconcilerThatIgnoresLocationsIsFound() {
-        assertThat(isFound(state ->
-                        state.with(new Change.PutSettings(state.settings().withFormat(5)))))
-                .isTrue();
+        assertThat(isFound(PlantedVolumeBugTest::withoutMounts)).isTrue();
     }
 
     @Test
@@ -122,19 +119,16 @@ class PlantedVolumeBugTest {
     }
 
     private static boolean isFound(Class<? extends Invariant> finder, String message, Consumer<OperatorScenario> bug) {
-        // A manager refuses a standby at the log format that one of the bugs sets.
-        return LongStream.range(0, SEEDS)
-                .filter(seed -> !StandbyScript.appliesTo(seed))
-                .anyMatch(seed -> {
-                    var scenario = OperatorScenario.ofNodes(3);
-                    scenario.world.invariants.removeIf(invariant -> !finder.isInstance(invariant));
-                    bug.accept(scenario);
-                    try {
-                        OperatorScript.of(seed).forEach(scenario.operator::run);
-                        return false;
-                    } catch (Violation violation) {
-                        return String.valueOf(violation.getMessage()).contains(message);
-                    }
-                });
+        return LongStream.range(0, SEEDS).anyMatch(seed -> {
+            var scenario = OperatorScenario.ofNodes(3);
+            scenario.world.invariants.removeIf(invariant -> !finder.isInstance(invariant));
+            bug.accept(scenario);
+            try {
+                OperatorScript.of(seed).forEach(scenario.operator::run);
+                return false;
+            } catch (Violation violation) {
+                return String.valueOf(violation.getMessage()).contains(message);
+            }
+        });
     }
 }

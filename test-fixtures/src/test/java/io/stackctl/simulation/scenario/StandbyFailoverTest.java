@@ -631,8 +631,6 @@ class StandbyFailoverTest {
                 .cause()
                 .hasMessageContaining("host directory /srv/a");
         assertThatThrownBy(() -> steps.begin(AUTO + " replicas=2")).cause().hasMessageContaining("separate volumes");
-        steps.world.leader.request(new Change.PutSettings(state().settings().withFormat(8)));
-        assertThatThrownBy(() -> steps.begin(AUTO)).cause().hasMessageContaining("newer daemon");
     }
 
     @Test
@@ -685,7 +683,7 @@ class StandbyFailoverTest {
         assertThat(running()).containsExactly(standby);
     }
 
-    /** Docker's CLI and stackctl 1.0.0 ignore the key, so they remove it without being asked. */
+    /** Docker's CLI ignores the key, so it removes it without being asked. */
     @Test
     void aChangeThatRemovesTheStandbySaysSo() {
         steps.deploy(AUTO);

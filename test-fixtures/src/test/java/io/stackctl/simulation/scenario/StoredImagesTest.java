@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.StoredImage;
+import io.stackctl.cluster.format.Feature;
 import io.stackctl.plan.ImageCatalog;
 import io.stackctl.simulation.engine.World;
 import io.stackctl.simulation.invariant.DesiredStateConsistent;
@@ -106,7 +107,7 @@ class StoredImagesTest {
                         was.nanoCpus(),
                         was.memoryBytes(),
                         was.generic(),
-                        StoredImage.FORMAT,
+                        Feature.MINIMUM_FORMAT,
                         was.engine()),
                 node.status(),
                 node.createdAt(),

@@ -412,13 +412,20 @@ class VolumePlacementTest {
     @Test
     void anUpgradedClusterTakesLocationsFromItsTasks() {
         steps.accepted(new OperatorCommand.VolumeFailover(true));
-        steps.world.leader.request(new Change.PutSettings(
-                steps.world.leader.withPendingRequests().settings().withFormat(5)));
+        // As in an old release, nothing records where the volumes are.
+        steps.world.leader.sees = state -> state.with(state.specs()
+                .keys()
+                .<Change>map(key -> new Change.PutSpec(
+                        key,
+                        state.spec(key)
+                                .withContainer(state.spec(key).container().withMounts(List.of()))))
+                .toList());
         steps.deploy("db good:1 replicas=1 volume=data node=n2", "report good:2 replicas=1 JOB volume=data node=n1");
         assertThat(steps.world.state.volumes().isEmpty()).isTrue();
 
+        steps.world.leader.sees = state -> state;
         steps.world.leader.request(
-                new Change.PutSettings(steps.world.state.settings().withFormat(7)));
+                new Change.PutSettings(steps.world.state.settings().waitingForVolumes(true)));
         steps.scenario.comesToRest();
         assertThat(volume("a_data").nodes()).containsExactly(new NodeId("n2"));
         steps.deploy("db good:3 replicas=1 volume=data");
