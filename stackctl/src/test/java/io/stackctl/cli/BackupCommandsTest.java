@@ -193,14 +193,6 @@ class BackupCommandsTest {
     }
 
     @Test
-    void anOlderManagerNeedsAnUpgradeButStillListsVolumes() {
-        backups.failure = Optional.of(Status.UNIMPLEMENTED);
-
-        assertThat(run(1, "backup ls").err()).contains("upgrade");
-        assertThat(run(0, "volume ls").out()).contains("USED BY\n", "demo_data");
-    }
-
-    @Test
     void tagsAreListedAsText() {
         repository();
         for (var digit : List.of("1", "2")) {
@@ -352,12 +344,10 @@ class BackupCommandsTest {
     }
 
     @Test
-    void aDeployRefusesAManagerThatWouldSkipAnUnmountedVolume() throws IOException {
+    void aDeployBacksUpAVolumeThatNoServiceMountsYet() throws IOException {
         var deploy = "deploy -d --backup demo -c "
                 + file("{services: {db: {image: app, volumes: ['data:/d']}}, volumes: {data: {}}}");
-        assertThat(run(1, deploy).err()).contains("too old to back up volume demo_data");
 
-        var _ = backups.overview.getCoverageBuilder();
         run(0, deploy);
         assertThat(backups.received(CreateBackupRequest.class))
                 .map(CreateBackupRequest::getUpcomingCount)

@@ -47,6 +47,8 @@ import io.stackctl.wire.proto.ListNodesReply;
 import io.stackctl.wire.proto.ListNodesRequest;
 import io.stackctl.wire.proto.ListServicesReply;
 import io.stackctl.wire.proto.ListServicesRequest;
+import io.stackctl.wire.proto.ListStackLocksReply;
+import io.stackctl.wire.proto.ListStackLocksRequest;
 import io.stackctl.wire.proto.ListStacksReply;
 import io.stackctl.wire.proto.ListStacksRequest;
 import io.stackctl.wire.proto.ListTasksReply;
@@ -401,6 +403,12 @@ public final class FakeCluster implements AutoCloseable {
             inStack(request.getStack()).forEach(service -> reply.addServices(message(service)));
             nodes.forEach(node -> reply.addNodes(NodeCodec.toMessage(node)));
             respond(to, reply.build());
+        }
+
+        @Override
+        public void listStackLocks(ListStackLocksRequest request, StreamObserver<ListStackLocksReply> to) {
+            to.onNext(ListStackLocksReply.getDefaultInstance());
+            to.onCompleted();
         }
 
         @Override

@@ -2,11 +2,9 @@ package io.stackctl.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stackctl.spec.AnonymousVolumes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,50 +50,5 @@ class OlderClusterTest {
         var create = CommandRun.of(cluster, "service", "create", "-d", "--name", "api", "app:1");
         assertThat(create.code()).as(create.err()).isZero();
         assertThat(cluster.deploys).hasSize(1);
-    }
-
-    @Test
-    void aProjectIsSentAsTheManagersUnderstandIt() throws IOException {
-        Files.writeString(Files.createDirectory(directory.resolve("conf")).resolve("a"), "x");
-        var file = file(PLAIN + "    volumes: [./conf:/conf, /cache]\n");
-
-        var deploy = CommandRun.of(cluster, "deploy", "--project", "-d", "-c", file, "demo");
-
-        assertThat(deploy.err()).contains("writes to ./conf are lost", "anonymous volumes are not kept");
-        assertThat(cluster.deploys)
-                .singleElement()
-                .asString()
-                .contains("demo_files.conf")
-                .doesNotContain("demo_dir.conf", AnonymousVolumes.LABEL);
-    }
-
-    @Test
-    void servicesAreSkippedOnlyIfThatMattersAndThenTheDeployIsRefused() throws IOException {
-        cluster.guarded = true;
-        cluster.services.add(Samples.service("tool").build());
-        var project = Path.of(
-                file(
-                        "name: demo\nservices: {web: {image: 'app:1', pull_policy: always}, tool: {image: 'app:1', profiles: [tools]}}"));
-
-        for (String option : List.of("--prune", "--service=web")) {
-            assertThat(CommandRun.inProject(cluster, project, "", "deploy", "-d", "--project", option)
-                            .err())
-                    .contains("would ignore skipped_services");
-        }
-        assertThat(cluster.deploys).isEmpty();
-        assertThat(CommandRun.inProject(cluster, project, "", "deploy", "-d", "--project")
-                        .code())
-                .isZero();
-    }
-
-    @Test
-    void aStandbyIsRefusedAlthoughItIsOnlyALabel() throws IOException {
-        var file = file(PLAIN + "    volumes: [data:/data]\nvolumes: {data: {x-standby: {lease: false}}}\n");
-
-        var deploy = CommandRun.of(cluster, "deploy", "-d", "-c", file, "demo");
-
-        assertThat(deploy.err()).contains("x-standby needs a newer daemon on every manager");
-        assertThat(deploy.code()).isEqualTo(1);
-        assertThat(cluster.deploys).isEmpty();
     }
 }

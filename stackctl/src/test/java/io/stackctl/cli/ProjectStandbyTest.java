@@ -2,13 +2,9 @@ package io.stackctl.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stackctl.cluster.Node;
-import io.stackctl.spec.standby.StandbyPolicy;
 import io.stackctl.wire.SpecCodec;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,7 +19,6 @@ class ProjectStandbyTest {
                 volumes: {data: {x-standby: {}}}
                 """);
         try (var cluster = new FakeCluster()) {
-            cluster.nodes = List.of(upgraded(Samples.NODE_A));
 
             var deploy = CommandRun.of(cluster, "deploy", "--project", "-d", "-c", file.toString(), "demo");
 
@@ -34,19 +29,5 @@ class ProjectStandbyTest {
                     .map(spec -> spec.name())
                     .containsExactly("demo_db", "demo_indexer");
         }
-    }
-
-    static Node upgraded(Node node) {
-        var old = node.description();
-        return node.with(
-                new Node.Description(
-                        old.hostname(),
-                        old.platform(),
-                        old.nanoCpus(),
-                        old.memoryBytes(),
-                        old.generic(),
-                        StandbyPolicy.FORMAT,
-                        old.engine()),
-                Instant.EPOCH);
     }
 }

@@ -4,15 +4,8 @@ import static io.stackctl.spec.Rollout.Order.START_FIRST;
 import static io.stackctl.spec.Rollout.Order.STOP_FIRST;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.grpc.CallOptions;
-import io.grpc.Channel;
-import io.grpc.ClientCall;
-import io.grpc.ClientInterceptor;
-import io.grpc.ForwardingClientCall.SimpleForwardingClientCall;
-import io.grpc.MethodDescriptor;
 import io.stackctl.node.agent.ProcessCluster;
 import io.stackctl.spec.Rollout;
-import io.stackctl.wire.proto.DeployRequest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,8 +16,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Clients with different defaults for the rollback order agree that an unchanged start-first file is no change. */
 class DefaultRollbackOrderTest {
-    /** The last format whose CLI sends stop-first for an omitted order. */
-    private static final int STOP_FIRST_CLIENT = 11;
 
     @TempDir
     private Path directory = Path.of("");
@@ -45,7 +36,7 @@ class DefaultRollbackOrderTest {
 
     @Test
     void aStoredStopFirstStaysUntilTheServiceChanges() throws IOException {
-        runOlderClient("deploy");
+        run(0, "deploy", file("app:1", ", order: stop-first"));
         assertThat(storedOrder()).isEqualTo(STOP_FIRST);
 
         run(0, "diff --exit-code", file("app:1", ""));
@@ -55,17 +46,6 @@ class DefaultRollbackOrderTest {
 
         run(0, "deploy", file("app:2", ""));
         assertThat(storedOrder()).isEqualTo(START_FIRST);
-    }
-
-    @Test
-    void anOlderClientDoesNotChangeTheOrderBack() throws IOException {
-        run(0, "deploy", file("app:1", ""));
-
-        runOlderClient("diff --exit-code");
-        runOlderClient("deploy");
-
-        assertThat(storedOrder()).isEqualTo(START_FIRST);
-        assertThat(revisions()).isEqualTo(1);
     }
 
     @Test
@@ -99,13 +79,6 @@ class DefaultRollbackOrderTest {
         assertThat(run.code()).as("%s: %s", command, run).isEqualTo(code);
     }
 
-    /** Sends what that client sends for the file without an order. */
-    private void runOlderClient(String command) throws IOException {
-        var channel = cluster.channelOfFormat(STOP_FIRST_CLIENT, new WithoutStatedOrders());
-        var run = ProcessRun.over(channel, arguments(command, file("app:1", ", order: stop-first")));
-        assertThat(run.code()).as("%s: %s", command, run).isZero();
-    }
-
     private static String[] arguments(String command, Path file) {
         return (command + " --resolve-image never -c " + file + " shop").split(" ", -1);
     }
@@ -125,23 +98,5 @@ class DefaultRollbackOrderTest {
                 .orElseThrow()
                 .revisions()
                 .size();
-    }
-
-    private static final class WithoutStatedOrders implements ClientInterceptor {
-        @Override
-        public <Q, R> ClientCall<Q, R> interceptCall(MethodDescriptor<Q, R> method, CallOptions options, Channel next) {
-            return new SimpleForwardingClientCall<>(next.newCall(method, options)) {
-                @Override
-                @SuppressWarnings("unchecked") // Clearing a field does not change the message's type.
-                public void sendMessage(Q message) {
-                    super.sendMessage(
-                            message instanceof DeployRequest request
-                                    ? (Q) request.toBuilder()
-                                            .clearStatedRollbackOrders()
-                                            .build()
-                                    : message);
-                }
-            };
-        }
     }
 }

@@ -8,7 +8,6 @@ import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
-import io.stackctl.wire.DataLossWarnings;
 import io.stackctl.wire.FieldFormats;
 import io.stackctl.wire.ReaderFormat;
 import io.stackctl.wire.proto.ControlGrpc;
@@ -46,8 +45,7 @@ public final class ResponseFieldFilter implements ServerInterceptor {
             public void sendMessage(R response) {
                 super.sendMessage(
                         response instanceof Message message
-                                ? (R) FieldFormats.withoutNewerFields(
-                                        DataLossWarnings.addTo(message, clientFormat), clientFormat)
+                                ? (R) FieldFormats.withoutNewerFields(message, clientFormat)
                                 : response);
             }
         };

@@ -190,13 +190,13 @@ public final class ControlPlaneFixture implements AutoCloseable {
     }
 
     /** Returns the manager side of a session with the node. The test plays the agent. */
-    public AgentSession session(Outbox<ManagerMessage> outbox, boolean takesPieces) {
-        return session(outbox, takesPieces, UpdatePermits.forThisHost());
+    public AgentSession session(Outbox<ManagerMessage> outbox) {
+        return session(outbox, UpdatePermits.forThisHost());
     }
 
-    public AgentSession session(Outbox<ManagerMessage> outbox, boolean takesPieces, UpdatePermits slots) {
+    public AgentSession session(Outbox<ManagerMessage> outbox, UpdatePermits slots) {
         return new AgentSession(
-                new AgentSession.ConnectedNode(NODE, true, "192.0.2.1", takesPieces, true, true, LogFormat.HIGHEST),
+                new AgentSession.ConnectedNode(NODE, true, "192.0.2.1", LogFormat.HIGHEST),
                 1,
                 publisher,
                 loop,

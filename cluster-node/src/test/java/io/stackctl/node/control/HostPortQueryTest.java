@@ -29,9 +29,9 @@ final class HostPortQueryTest {
     private final List<ManagerMessage> received = new CopyOnWriteArrayList<>();
 
     @ParameterizedTest
-    @CsvSource({"true, false, true", "false, false, false", "true, true, false"})
-    void anOldAgentIsNotQueriedNorAnyAboutInheritedPorts(
-            boolean knows, boolean inherits, boolean requested, @TempDir Path directory) throws Exception {
+    @CsvSource({"false, true", "true, false"})
+    void anAgentIsNotQueriedAboutInheritedPorts(boolean inherits, boolean requested, @TempDir Path directory)
+            throws Exception {
         try (var cluster = new ProcessCluster(directory)) {
             cluster.stopAgent();
             var node = cluster.state().nodes().values().findFirst().orElseThrow();
@@ -43,8 +43,7 @@ final class HostPortQueryTest {
                                 .setHello(Hello.newBuilder()
                                         .setNodeId(node.id().value())
                                         .setIncarnation(1)
-                                        .setDescription(NodeCodec.toMessage(node.description()))
-                                        .setAcceptsHostQueries(knows))
+                                        .setDescription(NodeCodec.toMessage(node.description())))
                                 .build());
                 Await.until("the welcome", ControlPlaneFixture.LIMIT, () -> !received.isEmpty());
 

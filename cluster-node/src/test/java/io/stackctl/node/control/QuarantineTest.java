@@ -27,7 +27,6 @@ import io.stackctl.spec.StackSpec;
 import io.stackctl.view.StackPhase;
 import io.stackctl.wire.SpecCodec;
 import io.stackctl.wire.proto.DeployRequest;
-import io.stackctl.wire.proto.ListTasksRequest;
 import io.stackctl.wire.proto.RemoveStacksRequest;
 import io.stackctl.wire.proto.ResolveImageMessage;
 import io.stackctl.wire.proto.RollbackStackRequest;
@@ -148,24 +147,6 @@ final class QuarantineTest {
         world.until(
                 "a new quarantine",
                 state -> state.quarantines().size() == 1 && !state.quarantines().equals(first));
-    }
-
-    @Test
-    void aBugIsContainedAndShownWhileTheClusterWritesFormatFive() throws Exception {
-        // The node reads only older formats, so the leader does not raise the format again.
-        query(state -> List.of(new Change.PutSettings(state.settings().withFormat(5))), _ -> "");
-        settled("shop", "app:1");
-
-        deploy("shop", "poison");
-        settled("other", "app:1");
-
-        assertThat(world.state().settings().format()).isEqualTo(5);
-        assertThat(world.state().quarantines()).isEmpty();
-        var listed = world.control()
-                .listTasks(ListTasksRequest.newBuilder().setStack("shop").build());
-        assertThat(listed.getServices(0).getQuarantine().getName()).isEqualTo("shop");
-        remove("shop");
-        world.until("the stack is gone", state -> state.stacks().size() == 1);
     }
 
     @Test

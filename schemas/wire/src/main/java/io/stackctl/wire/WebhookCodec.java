@@ -2,7 +2,6 @@ package io.stackctl.wire;
 
 import io.stackctl.cluster.ClusterProblem;
 import io.stackctl.cluster.Webhook;
-import io.stackctl.cluster.format.Feature;
 import io.stackctl.wire.proto.ClusterProblemMessage;
 import io.stackctl.wire.proto.NotificationMessage;
 import io.stackctl.wire.proto.WebhookMessage;
@@ -38,13 +37,6 @@ public final class WebhookCodec {
         return type == Webhook.Type.SLACK
                 ? WebhookTypeMessage.WEBHOOK_TYPE_SLACK
                 : WebhookTypeMessage.WEBHOOK_TYPE_JSON;
-    }
-
-    /** The first log format that stores the type. */
-    public static int firstFormat(Webhook.Type type) {
-        return extendedType(type) == WebhookTypeMessage.WEBHOOK_TYPE_UNSPECIFIED
-                ? Feature.WEBHOOKS.format()
-                : Feature.EXTENDED_WEBHOOK_TYPES.format();
     }
 
     public static WebhookTypeMessage extendedType(Webhook.Type type) {

@@ -17,14 +17,10 @@ import java.util.function.Predicate;
 final class BindClassifier {
     private final WorkTree project;
 
-    /** Whether the cluster can write project files to a volume. */
-    private final boolean canSync;
-
     /** The real paths of the directories that became volumes. */
     private final List<Path> volumes = new ArrayList<>();
 
-    BindClassifier(WorkTree project, boolean canSync) {
-        this.canSync = canSync;
+    BindClassifier(WorkTree project) {
         this.project = project;
     }
 
@@ -123,9 +119,7 @@ final class BindClassifier {
         if (warning.isPresent() && isVolumeRoot && history.synced() && history.boundDirectly()) {
             throw BindProblem.ambiguous(source.name(), warning.get(), true);
         }
-        return warning.isPresent() || !canSync
-                ? new Outcome.Volume("as in an earlier deploy")
-                : Outcome.Volume.synced(tree);
+        return warning.isPresent() ? new Outcome.Volume("as in an earlier deploy") : Outcome.Volume.synced(tree);
     }
 
     /** Returns the outcome of a file that has a volume of its own. */
@@ -175,11 +169,6 @@ final class BindClassifier {
                     "`x-bind: sync` needs a relative source, not `" + source.name() + "`",
                     "write the path relative to the compose file");
         }
-        if (choice.equals("sync") && !canSync) {
-            throw BindProblem.invalid(
-                    "the cluster cannot keep the files of `" + source.name() + "` in a volume yet",
-                    "upgrade every manager, or use `x-bind: upload`");
-        }
         if (List.of("upload", "sync").contains(choice) && isMissing(source)) {
             throw missing(source);
         }
@@ -223,7 +212,7 @@ final class BindClassifier {
         if (warning.isPresent()) {
             throw BindProblem.ambiguous(source.name(), warning.get(), directory);
         }
-        return directory && source.writable() && canSync ? Outcome.Volume.synced(tree) : new Outcome.Upload(tree);
+        return directory && source.writable() ? Outcome.Volume.synced(tree) : new Outcome.Upload(tree);
     }
 
     /**

@@ -73,7 +73,7 @@ final class BindResolver {
         this.paths = paths;
         this.names = names;
         this.deployed = deployed;
-        this.classifier = new BindClassifier(project, deployed.supportsSync());
+        this.classifier = new BindClassifier(project);
     }
 
     SortedMap<Path, Resolved> resolve(List<BindSource> bound, Diagnostics.Collector diagnostics) {
@@ -98,9 +98,7 @@ final class BindResolver {
                 diagnostics.add(problem.at(source.span()));
             }
         }
-        if (deployed.supportsSync()) {
-            List.copyOf(resolved.values()).forEach(bind -> shareOuterVolume(bind, resolved));
-        }
+        List.copyOf(resolved.values()).forEach(bind -> shareOuterVolume(bind, resolved));
         for (var bind : resolved.values()) {
             try {
                 ignoredUploads.complete(bind);
@@ -134,7 +132,8 @@ final class BindResolver {
         if (bound
                 && inferred
                 && deployed.isUploaded(config)
-                && (!deployed.supportsSync() || (!source.writable() && !deployed.hasWritableCopies(config)))) {
+                && !source.writable()
+                && !deployed.hasWritableCopies(config)) {
             return new Resolved(source, classifier.upload(source), source);
         }
         var volumeRoot = existingVolumes.values().stream()
@@ -153,9 +152,6 @@ final class BindResolver {
         }
         var volume = volumeRoot.get();
         var subpath = volume.path().relativize(source.path()).toString();
-        if (!subpath.isEmpty() && !deployed.supportsSync()) {
-            return resolveWithoutSubpathSupport(source, volume);
-        }
         var history = new BindClassifier.History(
                 volume,
                 bound,
@@ -178,24 +174,7 @@ final class BindResolver {
         if (file.isPresent() && lacksUpload && source.explicitBindMode().isEmpty()) {
             return classifier.upload(source); // Fails, instead of replacing the uploaded file with an empty one.
         }
-        return file.isPresent() && deployed.supportsSync()
-                ? classifier.fileVolume(source, file.get())
-                : classifier.classify(source);
-    }
-
-    /**
-     * Rejects a path inside an existing volume if the path would become a volume too. An older cluster cannot mount a
-     * subpath of a volume, and a separate volume would hide the data that the existing volume has at that path.
-     */
-    private Resolved resolveWithoutSubpathSupport(BindSource source, BindSource volume) throws BindProblem {
-        var outcome = classifier.classify(source);
-        if (outcome instanceof Outcome.Volume) {
-            throw BindProblem.invalid(
-                    "`" + source.name() + "` is part of the volume for `" + volume.name()
-                            + "`, and the cluster cannot mount part of a volume yet",
-                    "upgrade every manager, or bind `" + volume.name() + "` instead");
-        }
-        return new Resolved(source, outcome, source);
+        return file.isPresent() ? classifier.fileVolume(source, file.get()) : classifier.classify(source);
     }
 
     /**
@@ -232,8 +211,7 @@ final class BindResolver {
                     && tree.isDirectory()
                     && source.writable()
                     && !source.hasExplicitBindMode("upload")) {
-                warnings.add("until every manager is upgraded, writes to " + source.name()
-                        + " are lost when a task is replaced");
+                warnings.add("writes to " + source.name() + " are lost when a task is replaced");
             }
             if (bind.isFileVolume() && PathHints.isNamedLikeDatabase(source.path())) {
                 warnings.add(

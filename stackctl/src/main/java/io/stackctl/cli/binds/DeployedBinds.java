@@ -26,23 +26,21 @@ import java.util.stream.Stream;
  * @param volumes the labels of each volume in the cluster, by name; a volume's labels are empty if its node is down
  * @param services the stack's current services
  * @param configs the stack's current configs
- * @param supportsSync whether every manager supports {@link ArchiveConfigs#SYNC_FORMAT}
  */
 public record DeployedBinds(
         Map<String, Map<String, String>> volumes,
         List<ServiceSpec> services,
         List<ConfigSpec> configs,
-        boolean supportsSync,
         Archives archives) {
     /** Reads the content of a deployed archive from the cluster. */
     public interface Archives {
         Optional<Bytes> read(String config, ContentVersion version) throws ClusterException, InterruptedException;
     }
 
-    public static final DeployedBinds NONE = new DeployedBinds(Map.of(), List.of(), true);
+    public static final DeployedBinds NONE = new DeployedBinds(Map.of(), List.of());
 
-    public DeployedBinds(Map<String, Map<String, String>> volumes, List<ServiceSpec> services, boolean supportsSync) {
-        this(volumes, services, List.of(), supportsSync, (_, _) -> Optional.empty());
+    public DeployedBinds(Map<String, Map<String, String>> volumes, List<ServiceSpec> services) {
+        this(volumes, services, List.of(), (_, _) -> Optional.empty());
     }
 
     Optional<ConfigSpec> config(String name) {

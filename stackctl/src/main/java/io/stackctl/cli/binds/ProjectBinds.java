@@ -187,7 +187,7 @@ public final class ProjectBinds {
     private List<ConfigSpec> configs(Map<Path, Map<String, Boolean>> mountPoints) {
         var configs = new ArrayList<>(stack.configs());
         var packed = new TreeSet<Path>();
-        var uploads = new StackArchives(deployed.supportsSync());
+        var uploads = new StackArchives();
         for (var bind : resolved.values()) {
             var tree = files(bind);
             if (tree.isPresent()

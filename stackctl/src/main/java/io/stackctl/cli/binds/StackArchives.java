@@ -11,17 +11,11 @@ import java.util.TreeMap;
  * repacked so that its contents go to the image store.
  */
 final class StackArchives {
-    private final boolean supportsLargeUploads;
     private final SortedMap<String, PackedUpload> packed = new TreeMap<>();
 
     /** The archive of a bound path, and what is needed to pack it again. */
     record PackedUpload(
             BindSource source, BoundTree tree, Map<String, Boolean> mountPoints, BoundTree.Archive archive) {}
-
-    /** {@code supportsLargeUploads}: whether every manager supports large uploads. */
-    StackArchives(boolean supportsLargeUploads) {
-        this.supportsLargeUploads = supportsLargeUploads;
-    }
 
     /** Returns the packed uploads by config name. */
     SortedMap<String, PackedUpload> all() {
@@ -30,15 +24,12 @@ final class StackArchives {
 
     void add(String config, BindSource source, BoundTree tree, Map<String, Boolean> mountPoints) throws BindProblem {
         if (tree.bytes() > ArchiveLimits.UNPACKED_BYTES) {
-            requireLargeUploads(
-                    "`" + source.name() + "` is larger than " + (ArchiveLimits.UNPACKED_BYTES >> 20) + " MiB");
             packed.put(config, new PackedUpload(source, tree, mountPoints, tree.packLarge(mountPoints)));
         } else {
             packed.put(config, new PackedUpload(source, tree, mountPoints, tree.pack(mountPoints)));
         }
         var limit = " are larger than " + (ArchiveLimits.STACK_BYTES >> 20) + " MiB";
         while (packed.values().stream().mapToLong(StackArchives::size).sum() > ArchiveLimits.STACK_BYTES) {
-            requireLargeUploads("with `" + source.name() + "`, the uploaded files" + limit + " after compression");
             var largest = packed.entrySet().stream()
                     .filter(entry -> entry.getValue().archive().largeUpload().isEmpty())
                     .max(Comparator.comparingLong(entry -> size(entry.getValue())))
@@ -56,11 +47,5 @@ final class StackArchives {
 
     private static long size(PackedUpload upload) {
         return upload.archive().content().size();
-    }
-
-    private void requireLargeUploads(String problem) throws BindProblem {
-        if (!supportsLargeUploads) {
-            throw BindProblem.invalid(problem, "upgrade every manager, or " + BoundTree.TOO_LARGE_HINT);
-        }
     }
 }

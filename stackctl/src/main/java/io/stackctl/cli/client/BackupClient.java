@@ -195,18 +195,6 @@ public final class BackupClient {
         return new BackupOverview.Coverage(gaps, Pairs.fromMessages(message.getHostnamesList()));
     }
 
-    /** A manager that predates backups does not implement the call, so the result is an empty overview. */
-    public BackupOverview describeIfSupported() throws ClusterException, InterruptedException {
-        try {
-            return describe();
-        } catch (ClusterException failure) {
-            if (failure.reason() != Reason.UNSUPPORTED) {
-                throw failure;
-            }
-            return BackupOverview.NONE;
-        }
-    }
-
     /**
      * Lists the matching snapshots, oldest first. {@code warnings} receives a warning for each repository that could
      * not be read.

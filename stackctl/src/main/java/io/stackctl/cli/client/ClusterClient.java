@@ -22,7 +22,6 @@ import io.stackctl.cluster.Grant;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Stack;
-import io.stackctl.cluster.format.Feature;
 import io.stackctl.plan.Consent;
 import io.stackctl.plan.RollbackOptions;
 import io.stackctl.release.rollback.RollbackIntent;
@@ -193,19 +192,12 @@ public final class ClusterClient implements AutoCloseable {
                 () -> ResponseMessages.preview(control(Limits.DEPLOY_TIMEOUT).planStack(request)));
     }
 
-    /** The holder of the stack's lock, followed by the clients that wait to write. Empty if the managers are too old to say. */
+    /** The holder of the stack's lock, followed by the clients that wait to write. */
     public List<LockHolder> lockQueue(String stack) throws ClusterException, InterruptedException {
         var request = ListStackLocksRequest.newBuilder().setStack(stack).build();
-        try {
-            return Calls.withRetries(() -> control(Limits.CALL_TIMEOUT).listStackLocks(request).getClaimsList().stream()
-                    .map(LockHolder::fromMessage)
-                    .toList());
-        } catch (ClusterException failure) {
-            if (failure.reason() != ClusterException.Reason.UNSUPPORTED) {
-                throw failure;
-            }
-            return List.of();
-        }
+        return Calls.withRetries(() -> control(Limits.CALL_TIMEOUT).listStackLocks(request).getClaimsList().stream()
+                .map(LockHolder::fromMessage)
+                .toList());
     }
 
     public Optional<Stack> stack(String name) throws ClusterException, InterruptedException {
@@ -251,10 +243,7 @@ public final class ClusterClient implements AutoCloseable {
         return result;
     }
 
-    /**
-     * Throws if the removal would be refused. Every manager must support Raft log format 8; an older manager would
-     * ignore the dry-run flag and remove the stacks.
-     */
+    /** Throws if the removal would be refused. */
     public void checkRemoval(List<String> names, StackLock lock) throws ClusterException, InterruptedException {
         var request = RemoveStacksRequest.newBuilder()
                 .setRequestId(newRequestId())
@@ -362,7 +351,7 @@ public final class ClusterClient implements AutoCloseable {
                 () -> ResponseMessages.tasks(control(Limits.CALL_TIMEOUT).listTasks(request)));
     }
 
-    /** Returns why nodes cannot take another task of the service. An older manager returns no reasons. */
+    /** Returns why nodes cannot take another task of the service. */
     public List<Capacity.NodeReason> placementRejections(String service) throws ClusterException, InterruptedException {
         var request = ListTasksRequest.newBuilder()
                 .addServices(service)
@@ -384,7 +373,7 @@ public final class ClusterClient implements AutoCloseable {
         return nodes(ListNodesRequest.getDefaultInstance());
     }
 
-    /** Asks for the managers only. An older cluster still responds with all nodes. */
+    /** Asks for the managers only. */
     public Responses.Nodes managers() throws ClusterException, InterruptedException {
         return nodes(ListNodesRequest.newBuilder().setManagersOnly(true).build());
     }
@@ -404,14 +393,10 @@ public final class ClusterClient implements AutoCloseable {
         });
     }
 
-    /** What the cluster lets this client do, or empty if the manager does not say. It does not wait for a quorum. */
+    /** What the cluster lets this client do, or empty if no manager responds. It does not wait for a quorum. */
     public Optional<Grant> currentGrant() throws InterruptedException {
         try {
-            var managers = withStaleReads(_ -> {}).managers();
-            return ManagerFormats.firstWithout(Feature.CALLER_GRANTS, managers.nodes())
-                            .isPresent()
-                    ? Optional.empty()
-                    : Optional.of(managers.grant());
+            return Optional.of(withStaleReads(_ -> {}).managers().grant());
         } catch (ClusterException unanswered) {
             // The command's own request reports the cause.
             return Optional.empty();

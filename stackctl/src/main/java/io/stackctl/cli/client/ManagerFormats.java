@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds old managers. Ignores those with format 0, which have not reported their node description yet. */
+/** Finds the managers that lack a feature. Ignores those with format 0, which have not reported their node description yet. */
 public final class ManagerFormats {
     private ManagerFormats() {}
 

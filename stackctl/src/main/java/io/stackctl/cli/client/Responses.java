@@ -108,7 +108,7 @@ public final class Responses {
      * A list of tasks.
      *
      * @param specs every spec that a listed task runs, including older specs
-     * @param pinnedVolumes the volumes that tasks never leave behind; older managers report none
+     * @param pinnedVolumes the volumes that tasks never leave behind
      */
     public record Tasks(
             List<ServiceState> services,
@@ -119,7 +119,7 @@ public final class Responses {
 
     /**
      * A list of nodes. {@code leader} is empty if there is no leader; {@code unreachable} lists the managers that do not
-     * respond to the leader. {@code grant} is what the caller may do; older managers report every caller as an admin.
+     * respond to the leader. {@code grant} is what the caller may do.
      */
     public record Nodes(
             List<Node> nodes,

@@ -25,7 +25,7 @@ public final class RestoreCall {
         send(true, progress);
     }
 
-    /** Continues with the next leader, unless the manager is too old to report a plan. */
+    /** Continues with the next leader once the manager has reported a plan. */
     public void run(VolumeClient.Progress progress) throws ClusterException, InterruptedException {
         var retries = new RetryWindow(RECONNECT_TIMEOUT);
         int leaderChanges = 0;

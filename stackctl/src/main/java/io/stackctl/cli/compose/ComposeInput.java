@@ -285,13 +285,12 @@ final class ComposeInput {
         if (reading != Reading.PROJECT) {
             return binds;
         }
-        var sharing = new ArrayList<String>();
-        var colocatedStack = HostSharing.of(stack).apply(deployed.supportsSync(), sharing::add);
+        var sharing = HostSharing.of(stack);
         return new ProjectBinds.Result(
-                Optional.of(colocatedStack),
+                Optional.of(sharing.withColocationLabels()),
                 binds.archives(),
                 binds.largeUploads(),
-                binds.notes().and(sharing),
+                binds.notes().and(sharing.notes()),
                 binds.diagnostics());
     }
 

@@ -1,6 +1,5 @@
 package io.stackctl.cli.compose;
 
-import io.stackctl.cli.framework.CommandException;
 import io.stackctl.spec.DockerSocket;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.PortSpec;
@@ -16,7 +15,6 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -61,30 +59,6 @@ final class HostSharing {
         sharing.linkHostPaths();
         sharing.linkVolumes();
         return sharing;
-    }
-
-    /**
-     * Returns the stack to deploy, and reports which services are placed on the same node.
-     *
-     * @param supported whether every manager is new enough to support colocation
-     */
-    StackSpec apply(boolean supported, Consumer<String> report) throws CommandException {
-        if (supported) {
-            notes().forEach(report);
-            return withColocationLabels();
-        }
-        for (var service : stack.services()) {
-            if (!SharedNamespaces.of(service).isEmpty()) {
-                throw CommandException.error(
-                        "service " + shortName(service)
-                                + " joins the namespace of another service, which an earlier version of stackd cannot do; upgrade every manager first");
-            }
-        }
-        if (!links.isEmpty()) {
-            report.accept("WARNING: services " + String.join(", ", colocatedServices.keySet())
-                    + " depend on a common host, but are not placed together until every manager is upgraded");
-        }
-        return stack;
     }
 
     /** Returns the stack with a label on each linked service that lists the services it must share a node with. */

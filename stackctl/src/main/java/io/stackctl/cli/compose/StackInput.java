@@ -29,7 +29,6 @@ import io.stackctl.spec.RunOnce;
 import io.stackctl.spec.SecretSpec;
 import io.stackctl.spec.StackSpec;
 import io.stackctl.spec.archive.ArchiveConfigs;
-import io.stackctl.spec.project.ProjectLabels;
 import io.stackctl.spec.project.ProjectLifecycle;
 import io.stackctl.spec.standby.rules.StandbyLeases;
 import java.nio.file.Path;
@@ -230,27 +229,16 @@ public final class StackInput {
                 settings.accepting(file.accepted()).accepted());
         var notes = binds.notes();
         var wholeStack = binds.stack().orElseThrow();
-        if (isProject() && deployed.supportsSync()) {
-            wholeStack = withProjectBehavior(wholeStack);
-        } else if (isProject() && declaresAnonymousVolumes(wholeStack)) {
-            notes = notes.and(List.of("WARNING: anonymous volumes are not kept until every manager is upgraded"));
-        }
-
+        Path directory = Path.of(files.fileNames().getFirst())
+                .toAbsolutePath()
+                .resolveSibling("")
+                .normalize();
         if (isProject()) {
-            wholeStack = withProjectLabels(
-                    wholeStack, file, Path.of(files.fileNames().getFirst()), target.format());
-        }
-        if (SupportedSettings.anyIn(wholeStack)) {
-            var supported =
-                    new SupportedSettings(isProject() ? target.format() : lowestManagerFormat(connection.client()));
-            notes = notes.and(supported.warnings(selection.apply(wholeStack)));
-            wholeStack = supported.apply(wholeStack);
+            wholeStack = ProjectOrigin.label(withProjectBehavior(wholeStack), file, directory);
         }
 
         var selected = selection.apply(wholeStack);
-        var spec = isProject() && Feature.PROJECT_LABELS.existsIn(target.format())
-                ? BuildFingerprint.label(selected, wholeStack, file)
-                : selected;
+        var spec = isProject() ? BuildFingerprint.label(selected, wholeStack, file) : selected;
         var secrets = contents(converted.secrets());
         var secretValues = List.copyOf(secrets.values());
         secrets.keySet().retainAll(spec.secrets().stream().map(SecretSpec::name).toList());
@@ -268,13 +256,7 @@ public final class StackInput {
         file.services().forEach((name, service) -> locations.put(name, DiagnosticAnnotations.location(service.span())));
         locations.keySet().removeIf(name -> skipped.contains(stack + "_" + name));
         var source = DeploySources.find(
-                connection,
-                stack,
-                Path.of(files.fileNames().getFirst())
-                        .toAbsolutePath()
-                        .resolveSibling("")
-                        .normalize(),
-                isProject() ? OptionalInt.of(target.format()) : OptionalInt.empty());
+                connection, stack, directory, isProject() ? OptionalInt.of(target.format()) : OptionalInt.empty());
         var request = new Requests.Deploy(
                 spec,
                 secrets,
@@ -307,21 +289,6 @@ public final class StackInput {
                 locator,
                 secretValues,
                 new InputReport(context, files, converted.stack().orElseThrow()));
-    }
-
-    /** Older managers would take the labels for a change. */
-    private static StackSpec withProjectLabels(StackSpec stack, ComposeFile file, Path firstFile, int format) {
-        return Feature.PROJECT_LABELS.existsIn(format)
-                ? ProjectOrigin.label(
-                        stack,
-                        file,
-                        firstFile.toAbsolutePath().resolveSibling("").normalize())
-                : stack.withServices(
-                        stack.services().stream().map(ProjectLabels::withoutAny).toList());
-    }
-
-    private static boolean declaresAnonymousVolumes(StackSpec stack) {
-        return stack.services().stream().map(AnonymousVolumes::declaredPaths).anyMatch(paths -> !paths.isEmpty());
     }
 
     /** The argument of {@code docker compose up} is a service, so a service's name must not silently create a stack. */
@@ -366,18 +333,7 @@ public final class StackInput {
                     .forEach(live -> skipped.add(live.name()));
         }
         spec.services().forEach(service -> skipped.remove(service.name()));
-        if (skipped.isEmpty() || selection.isPartial()) {
-            return skipped;
-        }
-        var client = connection.client();
-        if (Feature.SKIPPED_SERVICES.existsIn(lowestManagerFormat(client))) {
-            return skipped;
-        }
-        // A request that skips services is refused for older managers, so send it only if they would prune one.
-        boolean wouldPrune = prune
-                && PreparedDeploy.deployedServices(client, spec.name()).stream()
-                        .anyMatch(live -> skipped.contains(live.name()));
-        return wouldPrune ? skipped : List.of();
+        return skipped;
     }
 
     /**
@@ -399,7 +355,7 @@ public final class StackInput {
     static int lowestManagerFormat(ClusterClient client) throws ClusterException, InterruptedException {
         return ManagerFormats.oldest(client.managers().nodes())
                 .map(ManagerFormats::of)
-                .orElse(Feature.ARCHIVE_SYNC.format());
+                .orElse(Feature.MINIMUM_FORMAT);
     }
 
     /** {@code format} is that of the oldest manager. */
@@ -409,16 +365,14 @@ public final class StackInput {
             throws CommandException, ClusterException, InterruptedException {
         var client = connection.client();
         int format = lowestManagerFormat(client);
-        return new Target(format, fetchDeployedBinds(client, format, stack, file));
+        return new Target(format, fetchDeployedBinds(client, stack, file));
     }
 
-    private static DeployedBinds fetchDeployedBinds(ClusterClient client, int format, String stack, ComposeFile file)
+    private static DeployedBinds fetchDeployedBinds(ClusterClient client, String stack, ComposeFile file)
             throws ClusterException, InterruptedException {
-        boolean supportsSync = Feature.ARCHIVE_SYNC.existsIn(format);
         var volumes = new TreeMap<String, Map<String, String>>();
-        // Managers that are too old to support --project may be unable to list volumes.
-        if (!ProjectBinds.hasBinds(file) || !Feature.ARCHIVES.existsIn(format)) {
-            return new DeployedBinds(volumes, List.of(), supportsSync);
+        if (!ProjectBinds.hasBinds(file)) {
+            return new DeployedBinds(volumes, List.of());
         }
         for (var volume : client.volumes().list(List.of(), false).volumes()) {
             var labels = new TreeMap<String, String>();
@@ -431,14 +385,13 @@ public final class StackInput {
                     volumes,
                     current.services(),
                     current.configs(),
-                    supportsSync,
                     (name, version) ->
                             DeployedConfigs.find(client, name, version.value()).map(StoredContent::content));
         } catch (ClusterException failure) {
             if (failure.reason() != ClusterException.Reason.NOT_FOUND) {
                 throw failure;
             }
-            return new DeployedBinds(volumes, List.of(), supportsSync);
+            return new DeployedBinds(volumes, List.of());
         }
     }
 

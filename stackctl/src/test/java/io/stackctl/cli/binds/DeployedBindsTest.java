@@ -33,7 +33,6 @@ class DeployedBindsTest {
     private final Map<String, Map<String, String>> volumes = new TreeMap<>();
     private List<ServiceSpec> services = List.of();
     private ProjectBinds.Result last;
-    private boolean upgraded = true;
 
     @BeforeEach
     void createProject() throws IOException {
@@ -42,7 +41,7 @@ class DeployedBindsTest {
     }
 
     private ProjectBinds.Result resolve(String... mounts) {
-        return project.resolve(new DeployedBinds(volumes, services, upgraded), mounts);
+        return project.resolve(new DeployedBinds(volumes, services), mounts);
     }
 
     /** Returns the volume mounts as {@code SERVICE:TARGET=VOLUME[/SUBPATH]}. Repeating the deploy must change nothing. */
@@ -136,7 +135,6 @@ class DeployedBindsTest {
                 Map.of(),
                 stack.services(),
                 stack.configs(),
-                true,
                 (name, _) -> Optional.ofNullable(first.archives().get(name)));
         assertThat(first.largeUploads()).hasSize(1);
 
@@ -290,43 +288,6 @@ class DeployedBindsTest {
 
         assertThat(deploy("./settings:/etc/app")).containsExactly("s0:/etc/app=dir.settings");
         assertThat(last.listing()).singleElement().asString().contains("carried over");
-    }
-
-    @Test
-    void anOlderClusterGetsUploadsWithAWarningAndNoSubpaths() throws Exception {
-        upgraded = false;
-        project.write("app/main", "x");
-        project.write("app/settings/a", "x");
-        project.write("data/options.ini", "x");
-        project.write(".gitignore", "data");
-        var mounts = "./app:/app, ./app/settings:/etc/app, ./data:/data, ./data/options.ini:/options.ini";
-
-        for (int i = 0; i < 2; i++) {
-            assertThat(deploy(mounts)).containsExactly("s0:/data=dir.data");
-            assertThat(services.getFirst().container().configs()).hasSize(3).allMatch(ArchiveConfigs::isWritable);
-            assertThat(files("shop_files.app")).contains("./settings/a");
-            assertThat(last.listing())
-                    .contains(
-                            "WARNING: until every manager is upgraded, writes to ./app are lost when a task is replaced");
-            services = List.of();
-        }
-        assertThat(resolve("{type: bind, source: ./app, target: /app, x-bind: sync}", "./data/new:/new")
-                        .diagnostics()
-                        .errors())
-                .extracting(Diagnostic::message)
-                .hasSize(2)
-                .allMatch(message -> message.contains("the cluster cannot"));
-    }
-
-    @Test
-    void anOlderClusterKeepsAVolumeWhoseDirectoryGainsFiles() throws IOException {
-        upgraded = false;
-        var first = deploy("./pages:/pages");
-        project.write("pages/start.txt", "x");
-
-        assertThat(deploy("./pages:/pages")).isEqualTo(first);
-        assertThat(last.archives()).isEmpty();
-        assertThat(last.diagnostics().all()).extracting(Diagnostic::code).containsExactly(Code.FILES_NOT_UPLOADED);
     }
 
     @Test

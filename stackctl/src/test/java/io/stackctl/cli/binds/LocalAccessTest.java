@@ -62,8 +62,8 @@ class LocalAccessTest {
 
     @Test
     void anExistingVolumeIsNotOffered() {
-        var mounted = new DeployedBinds(Map.of(), List.of(resolveOn("Linux", DeployedBinds.NONE)), true);
-        var unused = new DeployedBinds(Map.of("shop_dir.data", Map.of()), List.of(), true);
+        var mounted = new DeployedBinds(Map.of(), List.of(resolveOn("Linux", DeployedBinds.NONE)));
+        var unused = new DeployedBinds(Map.of("shop_dir.data", Map.of()), List.of());
 
         assertThat(offered(resolveOn(MAC, mounted))).containsExactly("/cache", "/key");
         assertThat(offered(resolveOn(MAC, unused))).containsExactly("/cache", "/key", "/pages");
@@ -72,7 +72,7 @@ class LocalAccessTest {
     @Test
     void aVolumeStaysOfferedInLaterDeploys() {
         ServiceSpec first = resolveOn(MAC, DeployedBinds.NONE);
-        var deployed = new DeployedBinds(Map.of("shop_dir.data", Map.of()), List.of(first), true);
+        var deployed = new DeployedBinds(Map.of("shop_dir.data", Map.of()), List.of(first));
 
         assertThat(resolveOn(MAC, deployed)).isEqualTo(first);
     }

@@ -19,7 +19,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
@@ -323,15 +322,8 @@ class ProjectBindsTest {
         try (var file = new RandomAccessFile(project.write("sparse", "").toFile(), "rw")) {
             file.setLength(ArchiveLimits.STORED_BYTES + 1L);
         }
-        var noise = new byte[ArchiveLimits.STACK_BYTES];
-        new Random(1).nextBytes(noise);
-        Files.write(project.write("noise", ""), noise);
-
-        var older = new DeployedBinds(Map.of(), List.of(), false);
 
         assertRefused(project.resolve("./sparse:/x:ro"), "larger than 256 MiB");
-        assertRefused(project.resolve(older, "./sparse:/x:ro"), "larger than 64 MiB");
-        assertRefused(project.resolve(older, "./noise:/x:ro"), "larger than 7 MiB after compression");
     }
 
     @Test

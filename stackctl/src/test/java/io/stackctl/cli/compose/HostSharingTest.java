@@ -1,9 +1,7 @@
 package io.stackctl.cli.compose;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.stackctl.cli.framework.CommandException;
 import io.stackctl.compose.ComposeLoader;
 import io.stackctl.compose.Environment;
 import io.stackctl.compose.Reading;
@@ -11,7 +9,6 @@ import io.stackctl.convert.StackConverter;
 import io.stackctl.spec.project.Colocation;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -97,19 +94,6 @@ class HostSharingTest {
                         "db: ports: ['127.0.0.1:8002:80']",
                         "agent: network_mode: host, deploy: {mode: global}")))
                 .isEmpty();
-    }
-
-    @Test
-    void earlierManagersGetNoGroupsAndNoSharedNamespaces() throws CommandException {
-        var notes = new ArrayList<String>();
-        var stack = of("proxy: network_mode: host", "app: ports: ['127.0.0.1:8001:80']")
-                .apply(false, notes::add);
-
-        assertThat(stack.services()).noneMatch(Colocation::hasPeers);
-        assertThat(notes).singleElement().asString().startsWith("WARNING: services app, proxy");
-        assertThatThrownBy(
-                        () -> of("db: init: true", "agent: pid: 'service:db'").apply(false, notes::add))
-                .hasMessageContaining("upgrade every manager");
     }
 
     @Test

@@ -7,7 +7,6 @@ import io.stackctl.backup.PlannedRestore;
 import io.stackctl.backup.RestorePlacement;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.NodeId;
-import io.stackctl.cluster.format.Feature;
 import io.stackctl.node.backup.manager.Reservations.LockSet;
 import io.stackctl.node.control.leader.LeaderJobs;
 import io.stackctl.node.control.leader.LeaderTerm;
@@ -34,9 +33,6 @@ record BackupScheduler(
     }
 
     private Duration startDueWork(LeaderTerm term) throws StatusException, InterruptedException {
-        if (!Feature.BACKUPS.existsIn(publisher.state().settings().format())) {
-            return Duration.ZERO;
-        }
         Operation operation = Operation.begin(publisher, term, Optional.empty());
         background.attempt(() -> resumeRestores(operation));
         return startBackups(operation);

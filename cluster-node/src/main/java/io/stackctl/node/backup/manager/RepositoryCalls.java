@@ -7,7 +7,6 @@ import io.stackctl.cluster.BackupRepository;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.RequestId;
-import io.stackctl.cluster.format.Feature;
 import io.stackctl.node.backup.restic.Restic;
 import io.stackctl.node.control.api.BackupMessages;
 import io.stackctl.node.volume.manager.ChangeVolumes;
@@ -107,9 +106,6 @@ final class RepositoryCalls {
     }
 
     private static Optional<String> refusalReason(ClusterState state, AddBackupRepositoryRequest request, String id) {
-        if (!Feature.BACKUPS.existsIn(state.settings().format())) {
-            return Optional.of("backups need a newer version on every manager; upgrade all managers first");
-        }
         var existing = state.backupRepositories().get(request.getName());
         if (existing.isPresent() && !request.getReplace()) {
             return Optional.of("backup repository " + request.getName()

@@ -8,7 +8,6 @@ import io.stackctl.backup.VolumeCopy;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.RequestId;
-import io.stackctl.cluster.format.Feature;
 import io.stackctl.node.volume.manager.Refusals;
 import io.stackctl.wire.proto.RestorePlanMessage;
 import io.stackctl.wire.proto.RestoredCopyMessage;
@@ -126,9 +125,6 @@ record RestoreTicket(RestorePlanMessage plan) {
     }
 
     void report(Operation operation) throws StatusException, InterruptedException {
-        // A leader of an earlier version would ignore the plan, and restore again from the newest backups.
-        if (Feature.BACKUP_LINES.existsIn(operation.state().settings().format())) {
-            operation.client().orElseThrow().reportPlan(plan);
-        }
+        operation.client().orElseThrow().reportPlan(plan);
     }
 }

@@ -40,12 +40,8 @@ public final class ClusterDescription {
                 .setElectionTicks(RaftStore.HEARTBEATS_PER_ELECTION_TIMEOUT);
         var poolUsage = PoolUse.of(state);
         message.setPoolSubnets(poolUsage.all()).setUsedSubnets(poolUsage.used());
-        if (settings.locatesVolumes()) {
-            message.setVolumeFailover(!settings.waitsForVolumes());
-        }
-        if (settings.storesDiskLimits()) {
-            message.setLogRotation(settings.rotatesLogs()).setImageCleanup(settings.cleansImages());
-        }
+        message.setVolumeFailover(!settings.waitsForVolumes());
+        message.setLogRotation(settings.rotatesLogs()).setImageCleanup(settings.cleansImages());
         addTrust(message, state, trust);
         return message.build();
     }

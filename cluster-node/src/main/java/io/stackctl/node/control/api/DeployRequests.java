@@ -5,7 +5,6 @@ import io.stackctl.cluster.Bytes;
 import io.stackctl.cluster.CanarySize;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.RequestId;
-import io.stackctl.cluster.format.Feature;
 import io.stackctl.cluster.reason.RevisionOrigin;
 import io.stackctl.node.control.registry.ImageDigests;
 import io.stackctl.node.control.registry.RequestCredentials;
@@ -13,17 +12,14 @@ import io.stackctl.node.control.registry.UncheckedImages;
 import io.stackctl.node.control.request.ContentVault;
 import io.stackctl.node.control.request.DefaultRollbackOrders;
 import io.stackctl.node.control.request.StackRequests;
-import io.stackctl.node.io.ResponseFieldFilter;
 import io.stackctl.plan.Checkout;
 import io.stackctl.plan.Contents;
 import io.stackctl.plan.DeployOptions;
 import io.stackctl.plan.ObjectKind;
 import io.stackctl.plan.rules.TemplateRules;
-import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.ConfigSpec;
 import io.stackctl.spec.ContentVersion;
 import io.stackctl.spec.SecretSpec;
-import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.StackSpec;
 import io.stackctl.spec.archive.ArchiveConfigs;
 import io.stackctl.spec.archive.InvalidArchive;
@@ -75,25 +71,6 @@ final class DeployRequests {
         var sentCredentials = RequestCredentials.of(state, Pairs.fromMessages(message.getRegistryAuthList()));
         var stack = SpecCodec.fromMessage(message.getStack());
         RequestLimits.check(stack, state);
-        if (message.getProjectFiles()
-                && !Feature.ARCHIVES.existsIn(state.settings().format())) {
-            throw new DecodeException("the cluster cannot store a project's files yet: upgrade every manager first");
-        }
-        if (!Feature.ARCHIVE_SYNC.existsIn(state.settings().format())
-                && stack.services().stream().anyMatch(service -> ArchiveConfigs.needsSyncFormat(service.container()))) {
-            throw new DecodeException(
-                    "the cluster cannot keep a project's files in a volume yet: upgrade every manager first,"
-                            + " or give the project's writable binds `x-bind: upload`");
-        }
-        if (Feature.ARCHIVE_SYNC.existsIn(state.settings().format()) && message.getProjectFiles()) {
-            refuseOlderClient(
-                    stack.services(),
-                    state.services()
-                            .values()
-                            .filter(live -> !live.removing())
-                            .map(state::spec)
-                            .toList());
-        }
         var digests = shared.forCommand(message.getCommandId(), stack, state);
         digests.prefetch(stack, message.getResolveImage(), state, sentCredentials);
         var registryCredentials = digests.verify(sentCredentials, stack.services(), state);
@@ -119,31 +96,6 @@ final class DeployRequests {
         return resolved.unchecked()
                 .describeRecordedTags(resolved.spec().services(), state)
                 .map(failure -> failure + ". To deploy with the images that run now, add --resolve-image changed");
-    }
-
-    /**
-     * Refuses a deploy from an older CLI that would replace a volume with an uploaded copy. Such a CLI uploads every
-     * bind-mounted directory that has files, even one that is stored in a volume. It is recognized by a missing label:
-     * only a current CLI labels a project's services to keep their anonymous volumes.
-     */
-    static void refuseOlderClient(List<ServiceSpec> requested, List<ServiceSpec> running) throws DecodeException {
-        for (var spec : requested) {
-            if (spec.mode().job() || AnonymousVolumes.generation(spec) > 0) {
-                continue;
-            }
-            var replaced = running.stream()
-                    .filter(live -> live.name().equals(spec.name()))
-                    .flatMap(live -> ArchiveConfigs.projectVolumes(live.container()).stream())
-                    .filter(volume -> spec.container().configs().stream()
-                            .anyMatch(config -> ArchiveConfigs.isWritable(config)
-                                    && config.target().equals(volume.target())))
-                    .findFirst();
-            if (replaced.isPresent()) {
-                throw new DecodeException("this CLI is older than the cluster, and would replace volume "
-                        + replaced.get().name().orElseThrow() + " of service " + spec.name()
-                        + " with a copy in memory: upgrade the CLI");
-            }
-        }
     }
 
     private static DeployOptions options(DeployRequest message) throws DecodeException {
@@ -193,8 +145,7 @@ final class DeployRequests {
                 message.getMessage(),
                 message.hasGitRevision() ? Optional.of(message.getGitRevision()) : Optional.empty(),
                 origin(message),
-                DefaultRollbackOrders.of(
-                        stack, message.getStatedRollbackOrdersList(), ResponseFieldFilter.clientFormat()),
+                DefaultRollbackOrders.of(stack, message.getStatedRollbackOrdersList()),
                 new Checkout(message.getGitRemotesList(), message.getKnownCommitsList()),
                 List.of());
     }

@@ -2,7 +2,6 @@ package io.stackctl.node.control.api;
 
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Service;
-import io.stackctl.cluster.format.Feature;
 import io.stackctl.plan.TaskCounts;
 import io.stackctl.plan.rules.SpecRules;
 import io.stackctl.spec.PortSpec;
@@ -52,7 +51,7 @@ final class RequestLimits {
                         "service " + spec.name() + ": " + problems.getFirst().text());
             }
         }
-        checkStandbys(requested, existing.values(), state);
+        checkStandbys(requested, existing.values());
         checkTotal("replicas", SpecLimits.CLUSTER_REPLICAS, spec -> replicas(spec, state), existing, requested);
         checkTotal(
                 "ports in ingress mode",
@@ -63,13 +62,10 @@ final class RequestLimits {
         checkTotal("services", SpecLimits.CLUSTER_SERVICES, _ -> 1, existing, requested);
     }
 
-    private static void checkStandbys(List<ServiceSpec> requested, Collection<ServiceSpec> existing, ClusterState state)
+    private static void checkStandbys(List<ServiceSpec> requested, Collection<ServiceSpec> existing)
             throws DecodeException {
         if (requested.stream().noneMatch(spec -> StandbyPolicy.isDeclaredIn(spec.labels()))) {
             return;
-        }
-        if (!Feature.STANDBYS.existsIn(state.settings().format())) {
-            throw new DecodeException(StandbyConflicts.OLD_MANAGERS);
         }
         List<StandbyConflicts.Conflict> conflicts = StandbyConflicts.of(requested, existing);
         if (!conflicts.isEmpty()) {

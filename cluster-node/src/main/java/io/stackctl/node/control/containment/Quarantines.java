@@ -7,7 +7,6 @@ import io.stackctl.cluster.Quarantine;
 import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.Table;
 import io.stackctl.cluster.Workload;
-import io.stackctl.cluster.format.Feature;
 import io.stackctl.node.metrics.Activity;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -24,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * Collects bug reports from all threads of a manager, and tracks the workloads (stacks and standalone services) that it
  * has quarantined as the leader. The reconciler skips a quarantined workload.
  *
- * <p>The leader's memory is authoritative, so quarantining works at every log format and does not depend on a write.
+ * <p>The leader's memory is authoritative, so quarantining does not depend on a write.
  * The state holds a copy for followers and events. A new leader starts without quarantines: it may run a fixed version.
  */
 public final class Quarantines {
@@ -45,11 +44,6 @@ public final class Quarantines {
         this.clock = clock;
         this.onQuarantine = onQuarantine;
         this.bugs = new BugLog(clock);
-    }
-
-    /** Whether the state's log format can store quarantines, so that followers can read them. */
-    public static boolean areStored(ClusterState state) {
-        return Feature.STORED_QUARANTINES.existsIn(state.settings().format());
     }
 
     /** Called when this manager becomes the leader. Earlier reports were only logged. */
@@ -128,13 +122,11 @@ public final class Quarantines {
         }
         active.keys().filter(workload -> workload.nameIn(state).isEmpty()).forEach(this::lift);
         var changes = new ArrayList<Change>();
-        if (areStored(state)) {
-            state.quarantines()
-                    .forEachChange(
-                            active,
-                            (_, quarantine) -> changes.add(new Change.PutQuarantine(quarantine)),
-                            workload -> changes.add(new Change.RemoveQuarantine(workload)));
-        }
+        state.quarantines()
+                .forEachChange(
+                        active,
+                        (_, quarantine) -> changes.add(new Change.PutQuarantine(quarantine)),
+                        workload -> changes.add(new Change.RemoveQuarantine(workload)));
         return changes.stream().limit(Limits.CHANGES_PER_TICK).toList();
     }
 

@@ -10,7 +10,6 @@ import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.RequestId;
 import io.stackctl.cluster.Task;
-import io.stackctl.cluster.format.Feature;
 import io.stackctl.node.control.loop.ControlLoop;
 import io.stackctl.node.control.loop.PolicyRefusals;
 import io.stackctl.node.control.loop.Publisher;
@@ -119,7 +118,7 @@ public final class CommandService extends CommandsGrpc.CommandsImplBase {
                     : recordAccess(requireAccess(state, task(state, start)), start)
                             .node()
                             .orElseThrow();
-            var session = session(state, node, start);
+            var session = session(state, node);
             var viewer = Principal.current();
             if (start.hasWatch() && !viewer.grant().isAdmin()) {
                 relay.filterOutput(output -> VisibleUsage.of(output, viewer.visibleState(publisher.state())));
@@ -213,25 +212,8 @@ public final class CommandService extends CommandsGrpc.CommandsImplBase {
         return task;
     }
 
-    private AgentSession session(ClusterState state, NodeId node, ExecStart start)
-            throws StatusException, InterruptedException {
-        var session = awaitSession(state, node).orElseThrow(() -> notConnected(state, node));
-        if (!session.acceptsCommands() || session.maxLogFormat() < requiredFormat(start)) {
-            throw Status.FAILED_PRECONDITION
-                    .withDescription("the daemon on node " + hostname(state, node)
-                            + " is too old to support this operation remotely; upgrade it")
-                    .asException();
-        }
-        return session;
-    }
-
-    private static int requiredFormat(ExecStart start) {
-        return switch (start.getUseCase()) {
-            case USE_NOT_SET -> 0;
-            case ATTACH, STAT_PATH, TAKE, PUT, WATCH, VOLUME -> Feature.CONTAINER_OPERATIONS.format();
-            case PORT -> Feature.PORT_FORWARDING.format();
-            case RUN -> Feature.ATTACHED_RUNS.format();
-        };
+    private AgentSession session(ClusterState state, NodeId node) throws StatusException, InterruptedException {
+        return awaitSession(state, node).orElseThrow(() -> notConnected(state, node));
     }
 
     /** Waits for the node's session: a node that is up connects to a new leader within seconds. */

@@ -5,7 +5,6 @@ import io.grpc.Status;
 import io.grpc.StatusException;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.NodeId;
-import io.stackctl.node.control.containment.Quarantines;
 import io.stackctl.wire.StaleRead;
 import io.stackctl.wire.proto.BackupsGrpc;
 import io.stackctl.wire.proto.ControlGrpc;
@@ -96,7 +95,7 @@ public final class ReadRouter {
             return new ReadRoute.OnLeader();
         }
         if (freshness.await(LeaderLimits.LEADER_TIMEOUT)) {
-            return method.equals(LIST_NODES) || method.equals(LIST_PROBLEMS) || needsLeaderOnlyQuarantines(method)
+            return method.equals(LIST_NODES) || method.equals(LIST_PROBLEMS)
                     ? new ReadRoute.OnLeader()
                     : new ReadRoute.Local(new Metadata());
         }
@@ -113,12 +112,6 @@ public final class ReadRouter {
      */
     boolean mayServe(String method) throws InterruptedException {
         return !READ_METHODS.contains(method) || freshness.await(LeaderLimits.LEADER_TIMEOUT);
-    }
-
-    /** Until the log format can store quarantines, only the leader knows them. */
-    private boolean needsLeaderOnlyQuarantines(String method) {
-        return method.equals(ControlGrpc.getListTasksMethod().getFullMethodName())
-                && !Quarantines.areStored(state.get());
     }
 
     private static ReadRoute refused(Status status, String message) {

@@ -5,7 +5,6 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.RequestId;
 import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.Transaction;
-import io.stackctl.cluster.format.Feature;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -53,11 +52,9 @@ final class LoopIteration {
         }
     }
 
-    /** Adds a request's changes with their verified caller, if the log format can store the caller. */
+    /** Adds a request's changes with their verified caller. */
     void add(String reason, List<Change> added, String caller) {
-        if (caller.isEmpty()
-                || added.isEmpty()
-                || !Feature.GRANTS.existsIn(before.settings().format())) {
+        if (caller.isEmpty() || added.isEmpty()) {
             add(reason, added);
             return;
         }

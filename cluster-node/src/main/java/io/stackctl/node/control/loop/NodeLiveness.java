@@ -5,7 +5,6 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Revision;
-import io.stackctl.cluster.format.Feature;
 import io.stackctl.cluster.reason.SyncState;
 import io.stackctl.node.limits.Limits;
 import io.stackctl.node.limits.NodeLimits;
@@ -175,7 +174,7 @@ final class NodeLiveness {
                     && !connected
                     && node.status().state() != Node.State.DOWN
                     && !now.isBefore(markDownAt(state, node, allConnected))) {
-                changes.add(new Change.PutNode(withWaitForDaemon(state, markDown(state, node, now), now)));
+                changes.add(new Change.PutNode(withWaitForDaemon(state, markDown(node, now), now)));
             } else if (!connected && node.status().state() == Node.State.DOWN) {
                 Node next = withWaitForDaemon(state, node, now);
                 if (!next.equals(node)) {
@@ -331,8 +330,8 @@ final class NodeLiveness {
         return first.isBefore(second) ? second : first;
     }
 
-    private Node markDown(ClusterState state, Node node, Instant now) {
-        if (!Feature.HOST_SHUTDOWNS.existsIn(state.settings().format()) || !wasShutDown(node)) {
+    private Node markDown(Node node, Instant now) {
+        if (!wasShutDown(node)) {
             return withState(node, Node.State.DOWN, "no session with its daemon", now);
         }
         var status = new Node.NodeStatus(
@@ -344,7 +343,7 @@ final class NodeLiveness {
         return node.with(status, now);
     }
 
-    /** An older daemon, or one without systemd, announces only its own stop. Its host falls silent afterward. */
+    /** A daemon without systemd announces only its own stop. Its host falls silent afterward. */
     private boolean wasShutDown(Node node) {
         boolean hostIsSilent = recordOf(node).flatMap(LivenessRecord::probe).equals(Optional.of(ProbeResult.SILENCE));
         return node.hasAnnouncedShutdown() || (node.status().backBy().isPresent() && hostIsSilent);

@@ -5,7 +5,6 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeCondition;
 import io.stackctl.cluster.NodeId;
-import io.stackctl.cluster.format.Feature;
 import io.stackctl.cluster.reason.SyncState;
 import io.stackctl.node.io.Strings;
 import io.stackctl.wire.ConditionReport;
@@ -23,11 +22,6 @@ final class NodeReports {
         return state.nodes().get(id).stream()
                 .map(node -> node.with(mergeHello(node.description(), description), now)
                         .with(Node.NodeStatus.ready(address, node.status().sync()), now))
-                // A daemon that was downgraded to a version without conditions would never clear its stored conditions,
-                // so clear them here.
-                .map(node -> !Feature.NODE_CONDITIONS.existsIn(description.maxLogFormat())
-                        ? node.withConditions(List.of(), now)
-                        : node)
                 // Write only nodes that really changed: every node reconnects after a leader change, and each changed
                 // node makes the reconciler examine its services.
                 .filter(node -> state.nodes()
@@ -40,7 +34,7 @@ final class NodeReports {
     }
 
     /**
-     * The Hello message is compatible with the oldest manager, so it omits every newer field. A daemon that was not
+     * The Hello message of a 1.5.0 agent omits the fields that were added after the first log format. A daemon that was not
      * downgraded sends its full description right afterward. Keep the known values until then, or every new session
      * would briefly disconnect the node from the overlay networks.
      */
@@ -74,9 +68,6 @@ final class NodeReports {
 
     /** Records whether a connected node's host is shutting down. */
     static List<Change> hostShutdown(ClusterState state, NodeId id, boolean announced, Instant now) {
-        if (!Feature.HOST_SHUTDOWNS.existsIn(state.settings().format())) {
-            return List.of();
-        }
         SyncState sync = announced ? SyncState.SHUTTING_DOWN : SyncState.IN_SYNC;
         return state.nodes().get(id).stream()
                 .filter(node -> node.hasAnnouncedShutdown() != announced)
@@ -95,7 +86,7 @@ final class NodeReports {
     /** A condition's start time comes from the leader's clock, because the node's clock may be the problem. */
     static List<Change> conditionsReported(ClusterState state, NodeId id, ConditionReport report, Instant now) {
         var node = state.nodes().get(id);
-        if (node.isEmpty() || !Feature.NODE_CONDITIONS.existsIn(state.settings().format())) {
+        if (node.isEmpty()) {
             return List.of();
         }
         var stored = node.get().conditions();

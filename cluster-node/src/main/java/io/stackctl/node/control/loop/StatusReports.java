@@ -15,6 +15,7 @@ import io.stackctl.node.io.Strings;
 import io.stackctl.report.HealthCheckOutput;
 import io.stackctl.rollout.PortReadiness;
 import io.stackctl.spec.AnonymousVolumes;
+import io.stackctl.spec.Immutable;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,20 +60,18 @@ public final class StatusReports {
                 reported.hostPorts().stream().limit(Limits.HOST_PORTS).toList(),
                 reported.processExited(),
                 reported.typedWarnings().stream().map(StatusReports::truncate).toList(),
-                storableByPath(state, Feature.ANONYMOUS_VOLUMES, reported.anonymousVolumes()),
-                storableByPath(state, Feature.WRITTEN_STORAGE, reported.writtenStorage()));
+                limited(reported.anonymousVolumes()),
+                Feature.WRITTEN_STORAGE.existsIn(state.settings().format())
+                        ? limited(reported.writtenStorage())
+                        : Immutable.emptyMap());
     }
 
-    private static SortedMap<String, String> storableByPath(
-            ClusterState state, Feature feature, SortedMap<String, String> reported) {
+    private static SortedMap<String, String> limited(SortedMap<String, String> reported) {
         var volumes = new TreeMap<String, String>();
-        if (feature.existsIn(state.settings().format())) {
-            reported.entrySet().stream()
-                    .filter(volume ->
-                            volume.getKey().length() + volume.getValue().length() <= Limits.MESSAGE_LENGTH)
-                    .limit(AnonymousVolumes.MAX_IMAGE_PATHS)
-                    .forEach(volume -> volumes.put(volume.getKey(), volume.getValue()));
-        }
+        reported.entrySet().stream()
+                .filter(volume -> volume.getKey().length() + volume.getValue().length() <= Limits.MESSAGE_LENGTH)
+                .limit(AnonymousVolumes.MAX_IMAGE_PATHS)
+                .forEach(volume -> volumes.put(volume.getKey(), volume.getValue()));
         return volumes;
     }
 

@@ -16,9 +16,6 @@ final class TransitAddresses {
 
     /** Assigns addresses to nodes that have none, or whose address is outside the current range. */
     static List<Change> changes(ClusterState state) {
-        if (!state.settings().supportsMultiNodeNetworks()) {
-            return List.of();
-        }
         var range = state.settings().dataPathRange();
         var withoutAddress = state.nodes()
                 .values()

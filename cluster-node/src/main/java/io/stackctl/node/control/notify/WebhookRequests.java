@@ -8,7 +8,6 @@ import io.stackctl.cluster.RequestId;
 import io.stackctl.cluster.Webhook;
 import io.stackctl.node.control.loop.Request;
 import io.stackctl.node.control.loop.RequestError;
-import io.stackctl.wire.WebhookCodec;
 import java.util.List;
 import java.util.function.BiFunction;
 
@@ -24,12 +23,6 @@ final class WebhookRequests {
 
         @Override
         public Planned<Boolean> plan(ClusterState state, Context context) {
-            if (state.settings().format() < WebhookCodec.firstFormat(webhook.type())) {
-                return refused(
-                        RequestError.Kind.CONFLICT,
-                        webhook.type().text()
-                                + " webhooks need a newer version on every manager; upgrade all managers first");
-            }
             if (state.webhooks().contains(webhook.name())) {
                 return refused(
                         RequestError.Kind.ALREADY_EXISTS,

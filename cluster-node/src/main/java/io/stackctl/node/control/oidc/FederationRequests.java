@@ -7,7 +7,6 @@ import io.stackctl.cluster.Federation;
 import io.stackctl.cluster.RequestId;
 import io.stackctl.cluster.Trust;
 import io.stackctl.cluster.TrustRule;
-import io.stackctl.cluster.format.Feature;
 import io.stackctl.node.control.loop.Request;
 import io.stackctl.node.control.loop.RequestError;
 import io.stackctl.node.control.request.ClientCertificateRequests;
@@ -35,17 +34,6 @@ final class FederationRequests {
         public Planned<Boolean> plan(ClusterState state, Context context) {
             if (state.trust().isEmpty()) {
                 return refused(RequestError.Kind.CONFLICT, "this cluster has no certificates yet");
-            }
-            if (!Feature.GRANTS.existsIn(state.settings().format())) {
-                return refused(
-                        RequestError.Kind.CONFLICT,
-                        "trust rules need a newer version on every manager; upgrade all managers first");
-            }
-            if (rule.restrictsTrigger()
-                    && !Feature.TRUST_RULE_TRIGGERS.existsIn(state.settings().format())) {
-                return refused(
-                        RequestError.Kind.CONFLICT,
-                        "--event and --workflow need a newer version on every manager; upgrade all managers first");
             }
             var unsupported = VolumeDeletion.unsupported(rule.grant(), state);
             if (unsupported.isPresent()) {

@@ -86,14 +86,11 @@ public final class ConnectivityCheck {
 
     /** Returns the nodes that are ready and support connectivity checks. */
     private static List<Node> checkableNodes(ClusterState state) {
-        return state.settings().supportsMultiNodeNetworks()
-                ? state.nodes()
-                        .values()
-                        .filter(node -> node.status().state() == Node.State.READY
-                                && node.description().maxLogFormat()
-                                        >= state.settings().format())
-                        .toList()
-                : List.of();
+        return state.nodes()
+                .values()
+                .filter(node -> node.status().state() == Node.State.READY
+                        && node.description().maxLogFormat() >= state.settings().format())
+                .toList();
     }
 
     private record Pair(Node from, Node to) {}

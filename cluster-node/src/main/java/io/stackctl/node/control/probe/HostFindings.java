@@ -38,9 +38,7 @@ final class HostFindings {
             }
             reply.addHosts(host);
         });
-        if (state.settings().supportsMultiNodeNetworks()) {
-            reply.setDataPathRange(state.settings().dataPathRange().toString());
-        }
+        reply.setDataPathRange(state.settings().dataPathRange().toString());
         return reply.build();
     }
 

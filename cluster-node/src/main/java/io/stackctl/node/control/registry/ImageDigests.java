@@ -1,7 +1,6 @@
 package io.stackctl.node.control.registry;
 
 import io.stackctl.cluster.ClusterState;
-import io.stackctl.cluster.format.Feature;
 import io.stackctl.node.control.request.Lookup;
 import io.stackctl.node.docker.RegistryImage;
 import io.stackctl.node.docker.RegistryLogin;
@@ -116,7 +115,7 @@ public final class ImageDigests {
             }
             services.add(Optional.ofNullable(running.get(service.name()))
                     .map(image -> service.withContainer(service.container().withImage(image)))
-                    .orElseGet(() -> pinned(service, lookups, state)));
+                    .orElseGet(() -> pinned(service, lookups)));
         }
         return new Resolved<>(
                 stack.withServices(services), UncheckedImages.of(requested, lookups, notes(requested, lookups, state)));
@@ -127,8 +126,7 @@ public final class ImageDigests {
         var requested = needsLookup(service, state) ? List.of(service) : List.<ServiceSpec>of();
         var lookups = RegistryLookups.of(registry, requested, credentials);
         return new Resolved<>(
-                pinned(service, lookups, state),
-                UncheckedImages.of(requested, lookups, notes(requested, lookups, state)));
+                pinned(service, lookups), UncheckedImages.of(requested, lookups, notes(requested, lookups, state)));
     }
 
     private static List<String> notes(List<ServiceSpec> requested, RegistryLookups lookups, ClusterState state) {
@@ -152,11 +150,11 @@ public final class ImageDigests {
                 || !service.placement().platforms().isEmpty()) {
             return false;
         }
-        var image = pinned(service, lookups, state).container().image();
+        var image = pinned(service, lookups).container().image();
         return !deployedImage(service, state).equals(Optional.of(image));
     }
 
-    private static ServiceSpec pinned(ServiceSpec service, RegistryLookups lookups, ClusterState state) {
+    private static ServiceSpec pinned(ServiceSpec service, RegistryLookups lookups) {
         var container = service.container();
         var found = lookups.found().get(container.image());
         if (found == null || container.pull() == PullPolicy.NEVER) {
@@ -165,9 +163,7 @@ public final class ImageDigests {
         var pinned = pinnable(service)
                 ? service.withContainer(container.withImage(container.image() + "@" + found.digest()))
                 : service;
-        return !Feature.IMAGE_PLATFORMS.existsIn(state.settings().format())
-                ? pinned
-                : pinned.withPlacement(pinned.placement().withImagePlatforms(found.platforms()));
+        return pinned.withPlacement(pinned.placement().withImagePlatforms(found.platforms()));
     }
 
     /** An image that the compose file already pins needs no digest, but is looked up once to learn its platforms. */

@@ -7,7 +7,6 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Grant;
 import io.stackctl.cluster.RequestId;
 import io.stackctl.cluster.Trust;
-import io.stackctl.cluster.format.Feature;
 import io.stackctl.node.control.loop.Request;
 import io.stackctl.node.control.loop.RequestError;
 import io.stackctl.node.limits.ClientLimits;
@@ -64,11 +63,6 @@ public final class ClientCertificateRequests {
 
     /** Returns why the grant cannot be stored. */
     static Optional<RequestError> refusal(Grant grant, ClusterState state) {
-        if (!grant.isAdmin() && !Feature.GRANTS.existsIn(state.settings().format())) {
-            return Optional.of(RequestError.of(
-                    RequestError.Kind.CONFLICT,
-                    "a manager of this cluster is too old to enforce roles: upgrade the daemon on all managers first"));
-        }
         return grant.problem()
                 .or(() -> Permission.problem(grant.allowances()))
                 .or(() -> VolumeDeletion.unsupported(grant, state))

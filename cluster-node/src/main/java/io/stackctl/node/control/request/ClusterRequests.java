@@ -73,14 +73,7 @@ public final class ClusterRequests {
                     .or(() -> wireguardPort.flatMap(port -> DataPathCheck.ofPort(state, port)))
                     .or(() -> DataPathCheck.ofPorts(
                             dataPathPort.orElse(state.settings().dataPathPort()),
-                            wireguardPort.orElse(state.settings().chosenWireguardPort())))
-                    .or(() -> volumeFailover
-                            .filter(failover -> !failover && !state.settings().locatesVolumes())
-                            .map(_ -> "--volume-failover cannot be turned off until all managers are upgraded"))
-                    .or(() -> Optional.of(
-                                    "log rotation and image cleanup cannot be turned on until all managers are upgraded")
-                            .filter(_ -> (logRotation.orElse(false) || imageCleanup.orElse(false))
-                                    && !state.settings().storesDiskLimits()));
+                            wireguardPort.orElse(state.settings().chosenWireguardPort())));
             if (problem.isPresent()) {
                 return new Planned.Refused<>(RequestError.of(RequestError.Kind.INVALID, problem.get()));
             }

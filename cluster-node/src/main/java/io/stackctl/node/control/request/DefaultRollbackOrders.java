@@ -15,21 +15,17 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * The start-first services of a deploy whose rollback order may be the client's default. Clients differ in that default, so
- * it is no change by itself: it takes effect with the service's next change.
+ * The start-first services of a deploy whose rollback order may be the client's default. Releases before 1.4.0 stored another
+ * default, so the default is no change by itself: it takes effect with the service's next change.
  */
 public record DefaultRollbackOrders(Set<String> services) {
-    /** Clients from this format on default to the update order, and earlier ones to stop-first. */
-    private static final int FOLLOWS_UPDATE_ORDER = 12;
 
     /** {@code stated} are the services whose file is known to set the order. */
-    public static DefaultRollbackOrders of(StackSpec stack, Collection<String> stated, int clientFormat) {
-        Rollout.Order byDefault =
-                clientFormat >= FOLLOWS_UPDATE_ORDER ? Rollout.Order.START_FIRST : Rollout.Order.STOP_FIRST;
+    public static DefaultRollbackOrders of(StackSpec stack, Collection<String> stated) {
         Set<String> excluded = Set.copyOf(stated);
         return new DefaultRollbackOrders(stack.services().stream()
                 .filter(spec -> spec.update().order() == Rollout.Order.START_FIRST
-                        && spec.rollback().order() == byDefault)
+                        && spec.rollback().order() == Rollout.Order.START_FIRST)
                 .map(ServiceSpec::name)
                 .filter(name -> !excluded.contains(name))
                 .collect(Collectors.toUnmodifiableSet()));

@@ -97,7 +97,7 @@ public record InitializeCluster(
         var trustWithUnlockKey = trust.withUnlockKey(unlockKey.map(key -> UnlockKeys.seal(contentKey, key)));
         return new Planned.Accepted<>(
                 List.of(
-                        new Change.PutSettings(settings.waitingForVolumes(settings.locatesVolumes())),
+                        new Change.PutSettings(settings.waitingForVolumes(true)),
                         new Change.PutTrust(trustWithUnlockKey),
                         new Change.PutNode(firstNode)),
                 _ -> true);

@@ -6,7 +6,6 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.RequestId;
 import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.TaskKey;
-import io.stackctl.cluster.format.Feature;
 import io.stackctl.node.control.loop.Request;
 import java.util.List;
 
@@ -23,11 +22,7 @@ public record RecordTaskAccess(RequestId id, TaskKey task, String operation, Str
 
     @Override
     public Planned<Revision> plan(ClusterState state, Context context) {
-        List<Change> changes =
-                !Feature.TASK_ACCESS_RECORDS.existsIn(state.settings().format())
-                        ? List.of()
-                        : List.of(new Change.NoteUse(task, operation, user));
-        return new Planned.Accepted<>(changes, revision -> revision);
+        return new Planned.Accepted<>(List.of(new Change.NoteUse(task, operation, user)), revision -> revision);
     }
 
     @Override

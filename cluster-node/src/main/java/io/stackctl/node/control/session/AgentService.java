@@ -145,7 +145,7 @@ public final class AgentService extends AgentsGrpc.AgentsImplBase {
     }
 
     private boolean sendHostQuery(NodeId node, HostQuery query) throws InterruptedException {
-        var target = session(node).filter(AgentSession::acceptsHostQueries);
+        var target = session(node);
         return target.isPresent()
                 && target.get()
                         .send(ManagerMessage.newBuilder().setHostQuery(query).build());
@@ -252,14 +252,8 @@ public final class AgentService extends AgentsGrpc.AgentsImplBase {
             }
             var description = description(hello.getDescription());
             var local = caller instanceof Caller.Local;
-            var peer = new AgentSession.ConnectedNode(
-                    node,
-                    !local,
-                    Caller.host(caller),
-                    hello.getTakesPieces(),
-                    hello.getTakesCommands(),
-                    hello.getAcceptsHostQueries(),
-                    description.maxLogFormat());
+            var peer = new AgentSession.ConnectedNode(node, !local, Caller.host(caller), description.maxLogFormat());
+
             var opened = new AgentSession(
                     peer, sessionNumbers.incrementAndGet(), publisher, loop, permits, outbox, peers::voterIncarnation);
             if (hello.hasResumePoint()) {

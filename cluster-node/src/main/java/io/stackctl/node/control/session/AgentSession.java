@@ -5,7 +5,6 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Revision;
-import io.stackctl.cluster.format.Feature;
 import io.stackctl.node.control.containment.Bug;
 import io.stackctl.node.control.loop.ControlLoop;
 import io.stackctl.node.control.loop.Message;
@@ -58,8 +57,6 @@ public final class AgentSession {
     private final Outbox<ManagerMessage> outbox;
     private final boolean remote;
     private final String source;
-    private final boolean acceptsCommands;
-    private final boolean acceptsHostQueries;
     private final int maxLogFormat;
     private final OptionalLong term;
     private Revision lastCheckedRevision = Revision.ZERO;
@@ -98,23 +95,13 @@ public final class AgentSession {
     private final AtomicLong freshMessages = new AtomicLong();
 
     /**
-     * The node at the other end, and its capabilities.
+     * The node at the other end.
      *
      * @param remote whether the node is on another host, where silence may be the only sign that it is gone
      * @param source the address that it connects from; empty for this manager's own agent
-     * @param acceptsChunks whether it accepts secrets and configs in chunks
-     * @param acceptsCommands whether it can run commands in containers
-     * @param acceptsHostQueries whether it responds to host queries
      * @param maxLogFormat the highest log format whose fields it knows; it rejects messages with newer fields
      */
-    public record ConnectedNode(
-            NodeId node,
-            boolean remote,
-            String source,
-            boolean acceptsChunks,
-            boolean acceptsCommands,
-            boolean acceptsHostQueries,
-            int maxLogFormat) {}
+    public record ConnectedNode(NodeId node, boolean remote, String source, int maxLogFormat) {}
 
     /**
      * Creates a session.
@@ -132,15 +119,10 @@ public final class AgentSession {
         this.membershipFeed = new MembershipFeed(voterIncarnation);
         this.remote = connectedNode.remote();
         this.source = connectedNode.source();
-        this.acceptsCommands = connectedNode.acceptsCommands();
-        this.acceptsHostQueries = connectedNode.acceptsHostQueries();
         this.maxLogFormat = connectedNode.maxLogFormat();
         this.node = connectedNode.node();
         this.assignments = new AssignmentFeed(
-                connectedNode.acceptsChunks(),
-                connectedNode.maxLogFormat(),
-                publisher.rounds().comparisons(),
-                publisher.quarantines());
+                connectedNode.maxLogFormat(), publisher.rounds().comparisons(), publisher.quarantines());
         this.number = number;
         this.publisher = publisher;
         this.loop = loop;
@@ -158,14 +140,6 @@ public final class AgentSession {
 
     NodeId node() {
         return node;
-    }
-
-    public boolean acceptsCommands() {
-        return acceptsCommands;
-    }
-
-    boolean acceptsHostQueries() {
-        return acceptsHostQueries;
     }
 
     /** The highest log format whose fields the node knows. */
@@ -239,7 +213,7 @@ public final class AgentSession {
      * may have leased tasks that are not visible here, so the short standard interval applies.
      */
     private Duration desiredHeartbeat(Pictures nodeStates) {
-        return Feature.LONG_HEARTBEAT_INTERVALS.existsIn(maxLogFormat) && publisher.hasNodeStates()
+        return publisher.hasNodeStates()
                 ? HeartbeatInterval.scaledToClusterSize(nodeStates, leases)
                 : HeartbeatInterval.standard(nodeStates.state());
     }
@@ -374,8 +348,7 @@ public final class AgentSession {
      */
     private void sendHeartbeatIfDue() throws InterruptedException {
         if (!untilHeartbeat().isPositive()) {
-            var heartbeat = Heartbeat.newBuilder()
-                    .setNow(!Feature.NODE_CONDITIONS.existsIn(maxLogFormat) ? 0 : Nanos.of(Instant.now()));
+            var heartbeat = Heartbeat.newBuilder().setNow(Nanos.of(Instant.now()));
             outbox.send(ManagerMessage.newBuilder().setHeartbeat(heartbeat).build(), Duration.ZERO);
             lastHeartbeatAt = System.nanoTime();
         }

@@ -3,7 +3,6 @@ package io.stackctl.node.control.session;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.ServiceLogins;
-import io.stackctl.cluster.format.Feature;
 import io.stackctl.node.control.containment.Bug;
 import io.stackctl.node.control.containment.Quarantines;
 import io.stackctl.node.control.loop.TermStartState;
@@ -13,7 +12,6 @@ import io.stackctl.view.AssignedFile;
 import io.stackctl.view.Comparisons;
 import io.stackctl.view.NodePicture;
 import io.stackctl.view.PictureDelta;
-import io.stackctl.view.Transit;
 import io.stackctl.wire.DesiredNodeStateCodec;
 import io.stackctl.wire.FieldFormats;
 import io.stackctl.wire.proto.Assignments;
@@ -31,7 +29,7 @@ import java.util.TreeSet;
 final class AssignmentFeed {
     private final int maxLogFormat;
     private final Comparisons comparisons;
-    private final ContentChunks contents;
+    private final ContentChunks contents = new ContentChunks();
     private Optional<NodePicture> lastSent = Optional.empty();
     private SortedMap<ServiceId, ServiceLogins> sentLogins = Immutable.emptyMap();
     private long sequence;
@@ -46,16 +44,14 @@ final class AssignmentFeed {
     /**
      * Creates the feed.
      *
-     * @param acceptsChunks whether the node accepts secrets and configs in chunks
      * @param maxLogFormat the highest log format whose fields the node knows; it rejects messages with newer fields
      * @param comparisons the cache shared by all sessions
      */
-    AssignmentFeed(boolean acceptsChunks, int maxLogFormat, Comparisons comparisons, Quarantines quarantines) {
+    AssignmentFeed(int maxLogFormat, Comparisons comparisons, Quarantines quarantines) {
         this.guard = new AssignmentGuard(quarantines);
         this.quarantines = quarantines;
         this.comparisons = comparisons;
         this.maxLogFormat = maxLogFormat;
-        this.contents = new ContentChunks(acceptsChunks);
     }
 
     /**
@@ -114,7 +110,7 @@ final class AssignmentFeed {
             SortedMap<ServiceId, ServiceLogins> logins,
             SortedSet<AssignedFile.ContentKey> undecryptable,
             ClusterState state) {
-        var delta = lastSent.map(before -> delta(before, nodeState));
+        var delta = lastSent.map(before -> PictureDelta.inDetail(before, nodeState, comparisons));
         boolean credentialsUnchanged = logins.equals(sentLogins);
         boolean unchanged = delta.filter(PictureDelta::isEmpty).isPresent()
                 && credentialsUnchanged
@@ -125,7 +121,8 @@ final class AssignmentFeed {
         if (unchanged && !resumed) {
             return Optional.empty();
         }
-        var message = delta.map(changes -> DesiredNodeStateCodec.toMessage(changes, knownTransit(), comparisons))
+        var message = delta.map(changes ->
+                        DesiredNodeStateCodec.toMessage(changes, lastSent.flatMap(NodePicture::transit), comparisons))
                 .orElseGet(() -> DesiredNodeStateCodec.toMessage(nodeState, comparisons));
         if (!credentialsUnchanged) {
             AssignedLogins.add(message, logins, state);
@@ -160,17 +157,6 @@ final class AssignmentFeed {
         var missing = new TreeSet<>(referenced);
         missing.removeAll(sent);
         return missing;
-    }
-
-    private Optional<Transit> knownTransit() {
-        return lastSent.filter(_ -> Feature.MESH_NODE_DELTAS.existsIn(maxLogFormat))
-                .flatMap(NodePicture::transit);
-    }
-
-    private PictureDelta delta(NodePicture before, NodePicture after) {
-        return !Feature.FINE_GRAINED_DELTAS.existsIn(maxLogFormat)
-                ? PictureDelta.between(before, after, comparisons)
-                : PictureDelta.inDetail(before, after, comparisons);
     }
 
     /**

@@ -23,20 +23,10 @@ final class ContentChunks {
      */
     static final int CHUNK_BYTES = 64 << 10;
 
-    private final boolean acceptsChunks;
     private final TreeSet<ContentKey> queued = new TreeSet<>();
     private Optional<Transfer> transfer = Optional.empty();
 
     private record Transfer(ContentKey key, ByteString content, int offset) {}
-
-    /**
-     * Creates an empty queue.
-     *
-     * @param acceptsChunks whether the agent supports chunks; if not, everything is sent with the assignments
-     */
-    ContentChunks(boolean acceptsChunks) {
-        this.acceptsChunks = acceptsChunks;
-    }
 
     /**
      * Adds secrets and configs to the message as far as they fit, and queues the rest.
@@ -51,7 +41,7 @@ final class ContentChunks {
             ClusterState state) {
         queued.retainAll(referenced);
         transfer = transfer.filter(current -> referenced.contains(current.key()));
-        int remaining = acceptsChunks ? CHUNK_BYTES : Integer.MAX_VALUE;
+        int remaining = CHUNK_BYTES;
         for (var key : unsent) {
             var content = content(key, state);
             if (content.isPresent() && content.get().size() <= remaining) {

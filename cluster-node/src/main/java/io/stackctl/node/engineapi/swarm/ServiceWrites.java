@@ -5,7 +5,6 @@ import io.stackctl.cluster.NetworkId;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.Stack;
-import io.stackctl.cluster.format.Feature;
 import io.stackctl.inspect.Fields;
 import io.stackctl.inspect.StateObjects;
 import io.stackctl.node.engineapi.http.ApiRequest;
@@ -90,9 +89,7 @@ final class ServiceWrites implements SwarmEndpoints.Group {
     private static ServiceSpec read(RequestObject body, ServiceSpec before, ClusterState state) throws ApiException {
         try {
             var spec = new SpecReader(before, new StateNames(state)).read(body);
-            return !Feature.SUBMITTED_FORMS.existsIn(state.settings().format())
-                    ? spec
-                    : spec.withSubmitted(SubmittedJson.toSubmittedForm(body, spec, new StateObjects(state)));
+            return spec.withSubmitted(SubmittedJson.toSubmittedForm(body, spec, new StateObjects(state)));
         } catch (SpecException invalid) {
             throw ApiException.of(invalid);
         }

@@ -44,7 +44,6 @@ final class BlobUpload implements StreamObserver<UploadBlobPart> {
         attempt(() -> {
             if (part.hasStart() && writer.isEmpty()) {
                 var start = part.getStart();
-                ImageService.requireSupport(inventoryClient.managers().state().get());
                 BlobErrors.requireDigests(List.of(start.getDigest()));
                 digest = start.getDigest();
                 writer = Optional.of(store.write(digest, start.getOffset(), start.getLeastSize()));

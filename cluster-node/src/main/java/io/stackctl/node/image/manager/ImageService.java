@@ -1,12 +1,9 @@
 package io.stackctl.node.image.manager;
 
-import io.grpc.Status;
-import io.grpc.StatusException;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.RequestId;
-import io.stackctl.cluster.format.Feature;
 import io.stackctl.node.control.loop.ControlLoop;
 import io.stackctl.node.control.rpc.Replies;
 import io.stackctl.node.store.blob.BlobStore;
@@ -37,15 +34,6 @@ final class ImageService extends ImagesGrpc.ImagesImplBase {
         this.loop = loop;
     }
 
-    static void requireSupport(ClusterState state) throws StatusException {
-        if (!Feature.STORED_IMAGES.existsIn(state.settings().format())) {
-            throw Status.FAILED_PRECONDITION
-                    .withDescription("the cluster cannot store images until every manager is upgraded;"
-                            + " upgrade the managers, or use a registry")
-                    .asException();
-        }
-    }
-
     private ClusterState state() {
         return inventoryClient.managers().state().get();
     }
@@ -53,7 +41,6 @@ final class ImageService extends ImagesGrpc.ImagesImplBase {
     @Override
     public void findBlobs(FindBlobsRequest request, StreamObserver<FindBlobsReply> observer) {
         Replies.respond(observer, () -> {
-            requireSupport(state());
             var digests = request.getDigestsList();
             BlobErrors.requireDigests(digests);
             var reply = FindBlobsReply.newBuilder();
@@ -77,7 +64,6 @@ final class ImageService extends ImagesGrpc.ImagesImplBase {
     @Override
     public void commitImage(CommitImageRequest request, StreamObserver<CommitImageReply> observer) {
         Replies.respond(observer, () -> {
-            requireSupport(state());
             return new ImageCommit(store, inventoryClient, loop).attempt(request);
         });
     }

@@ -1,12 +1,10 @@
 package io.stackctl.node.member.peer;
 
-import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.node.agent.link.ManagerChannels;
 import io.stackctl.node.member.identity.MemberLimits;
 import io.stackctl.wire.proto.AgentsGrpc;
-import io.stackctl.wire.proto.NodePathMessage;
 import io.stackctl.wire.proto.ProbeNodesReply;
 import io.stackctl.wire.proto.ProbeOwnPathsRequest;
 import io.stackctl.wire.proto.ProbedNodeMessage;
@@ -71,13 +69,8 @@ public final class JoinConnectivityCheck {
                     .probeOwnWays(ProbeOwnPathsRequest.newBuilder()
                             .setNodeId(self.value())
                             .build()));
-        } catch (StatusRuntimeException failure) {
-            // An older manager does not support the probe. Treat that as success.
-            return failure.getStatus().getCode() == Status.Code.UNIMPLEMENTED
-                    ? Optional.of(ProbeNodesReply.newBuilder()
-                            .addPaths(NodePathMessage.getDefaultInstance())
-                            .build())
-                    : Optional.empty();
+        } catch (StatusRuntimeException _) {
+            return Optional.empty();
         }
     }
 

@@ -3,7 +3,6 @@ package io.stackctl.node.volume.manager;
 import io.grpc.StatusException;
 import io.stackctl.backup.BackupSchedule;
 import io.stackctl.cluster.ClusterState;
-import io.stackctl.cluster.format.Feature;
 import io.stackctl.node.control.containment.Bug;
 import io.stackctl.node.control.leader.LeaderTerm;
 import io.stackctl.node.control.loop.ControlLoop;
@@ -57,10 +56,8 @@ record StandbyJobs(Publisher publisher, ControlLoop loop, VolumeNodes nodes, Lea
             }
         } catch (StatusException | RuntimeException failure) {
             String error = report(subject, failure, wanted);
-            // A move may occupy the only room for a mirror. Neither that nor a pending upgrade is a reason to relocate
-            // a standby.
-            boolean temporary =
-                    failure instanceof SyncImpossible && job.keep().isPresent() && (besideMove || awaitsUpgrade(job));
+            // A move may occupy the only room for a mirror. That is no reason to relocate a standby.
+            boolean temporary = failure instanceof SyncImpossible && job.keep().isPresent() && besideMove;
             store(
                     "fail " + subject,
                     (state, now) -> temporary
@@ -71,10 +68,6 @@ record StandbyJobs(Publisher publisher, ControlLoop loop, VolumeNodes nodes, Lea
         store(
                 "record " + subject,
                 (state, now) -> StandbyOperations.recordCopy(state, job, id, sync.hadNoWriters(), now));
-    }
-
-    private boolean awaitsUpgrade(StandbyWork.CopyJob job) {
-        return !nodes.supportsExactSync(job.from()) && !nodes.supportsExactSync(job.to());
     }
 
     void install(StandbyWork.Install job, BooleanSupplier wanted) throws StatusException, InterruptedException {
@@ -121,9 +114,7 @@ record StandbyJobs(Publisher publisher, ControlLoop loop, VolumeNodes nodes, Lea
             store("record " + subject, (state, _) -> StandbyOperations.recordSwitchover(state, job));
         } catch (StatusException | RuntimeException failure) {
             String error = report(subject, failure, () -> true);
-            if (failure instanceof ImageMissing
-                    && Feature.IMAGE_PREFETCH.existsIn(
-                            publisher.state().settings().format())) {
+            if (failure instanceof ImageMissing) {
                 // No task was stopped, so the switchover needs no backoff. It is due again once the node has the image.
                 store(
                         "postpone " + subject,

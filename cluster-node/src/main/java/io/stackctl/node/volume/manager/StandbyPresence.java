@@ -19,7 +19,7 @@ record StandbyPresence(Publisher publisher, ControlLoop loop, VolumeNodes nodes)
     private static final Logger LOG = LoggerFactory.getLogger(StandbyPresence.class);
 
     void check(NodeId node, AbortCheck abortCheck) throws StatusException, InterruptedException {
-        if (!nodes.checksPresence(node)) {
+        if (!nodes.isConnected(node)) {
             return;
         }
         var volumesByCopy = new TreeMap<String, List<String>>();

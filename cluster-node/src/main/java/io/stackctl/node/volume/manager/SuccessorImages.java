@@ -34,10 +34,6 @@ public record SuccessorImages(ClusterState state, VolumeNodes nodes, NodeId targ
             return;
         }
         for (SpecKey key : GroupImages.forMove(state, volumes, from)) {
-            if (!nodes.supportsPrefetch(target, abortCheck)) {
-                progress.report("Not checking the images on " + nodes.hostname(target) + ", whose daemon is too old");
-                return;
-            }
             String service = state.spec(key).name();
             try (NodeCall call = open(key, /* acceptLocal= */ false)) {
                 if (isPulling(call, key)) {
@@ -60,12 +56,9 @@ public record SuccessorImages(ClusterState state, VolumeNodes nodes, NodeId targ
                 Deadline.after(VolumeLimits.RESERVED_PULL_TIMEOUT));
     }
 
-    /** Throws {@link ImageMissing} unless the node has the images by the deadline. An older node is not checked. */
+    /** Throws {@link ImageMissing} unless the node has the images by the deadline. */
     void require(Set<SpecKey> specs, boolean acceptLocal, Deadline deadline)
             throws StatusException, InterruptedException {
-        if (specs.isEmpty() || !nodes.supportsPrefetch(target, abortCheck)) {
-            return;
-        }
         for (SpecKey key : specs) {
             try (NodeCall call = open(key, acceptLocal)) {
                 await(call, key, deadline);

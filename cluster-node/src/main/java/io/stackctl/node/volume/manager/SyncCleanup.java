@@ -57,7 +57,7 @@ final class SyncCleanup {
         boolean anyStandby =
                 state.volumes().values().anyMatch(volume -> volume.standby().isPresent());
         for (NodeId node : state.nodes().keys().toList()) {
-            Optional<AgentSession> session = nodes.syncSession(node);
+            Optional<AgentSession> session = nodes.currentSession(node);
             Set<String> retained = anyStandby ? StandbyWork.retainedOn(state, node) : Set.of();
             if (session.isPresent() && (requested.remove(node) || isDue(node, session.get(), retained))) {
                 Duration interval =

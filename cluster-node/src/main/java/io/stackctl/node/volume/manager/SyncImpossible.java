@@ -9,10 +9,6 @@ final class SyncImpossible extends StatusException {
 
     private final boolean targetFull;
 
-    SyncImpossible(String reason) {
-        this(reason, false);
-    }
-
     SyncImpossible(String reason, boolean targetFull) {
         super(Status.FAILED_PRECONDITION.withDescription(reason));
         this.targetFull = targetFull;

@@ -3,7 +3,6 @@ package io.stackctl.node.volume.manager;
 import io.grpc.StatusException;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
-import io.stackctl.cluster.format.Feature;
 import io.stackctl.node.control.loop.Publisher;
 import io.stackctl.node.control.session.AgentService;
 import io.stackctl.node.control.session.AgentSession;
@@ -96,18 +95,6 @@ public final class VolumeNodes {
             throws StatusException, InterruptedException {
         var hostname = VolumeReasons.name(publisher.state(), node);
         var session = session(node, hostname, abortCheck);
-        if ((command.hasBackup() || command.hasDump() || command.hasRestore())
-                && !Feature.BACKUPS.existsIn(session.maxLogFormat())) {
-            throw Refusals.refused("the daemon on node " + hostname + " is too old for backups; upgrade it");
-        }
-        if (!command.getRestore().getHostPath().isEmpty()
-                && !Feature.HOST_DIRECTORY_BACKUPS.existsIn(session.maxLogFormat())) {
-            throw Refusals.refused(
-                    "the daemon on node " + hostname + " is too old to restore a host directory; upgrade it");
-        }
-        if (command.hasSync() && !Feature.VOLUME_SYNC.existsIn(session.maxLogFormat())) {
-            throw new SyncImpossible("the daemon on node " + hostname + " is too old to copy a volume that is in use");
-        }
         if (command.hasSync()) {
             command.getSyncBuilder()
                     .setLine(
@@ -177,9 +164,6 @@ public final class VolumeNodes {
             throw Refusals.refused("node " + hostname
                     + (publisher.state().nodes().contains(node) ? " is down" : " was removed from the cluster"));
         }
-        if (!Feature.VOLUME_COMMANDS.existsIn(session.get().maxLogFormat())) {
-            throw Refusals.refused("the daemon on node " + hostname + " is too old for volume commands; upgrade it");
-        }
         if (toleratedOutage.isPositive()) {
             reached.add(node);
         }
@@ -216,17 +200,10 @@ public final class VolumeNodes {
         return found;
     }
 
-    /**
-     * Tells the node to accept the volume's current data, so that tasks start even if the original data was lost.
-     * Skipped for an agent without {@link Feature#VOLUME_LOSS_DETECTION}, which never blocks tasks because of a missing
-     * volume.
-     */
+    /** Tells the node to accept the volume's current data, so that tasks start even if the original data was lost. */
     void acceptCurrentData(NodeId node, String name) throws StatusException, InterruptedException {
-        if (Feature.VOLUME_LOSS_DETECTION.existsIn(session(node, VolumeReasons.name(publisher.state(), node), () -> {})
-                .maxLogFormat())) {
-            try (var call = open(node, VolumeCommand.newBuilder().setAccept(name), () -> {})) {
-                call.finish();
-            }
+        try (var call = open(node, VolumeCommand.newBuilder().setAccept(name), () -> {})) {
+            call.finish();
         }
     }
 
@@ -234,9 +211,7 @@ public final class VolumeNodes {
     void confirmHandover(NodeId node, List<String> volumes) throws InterruptedException {
         var once = new VolumeNodes(publisher, agents, broker, queries, Duration.ZERO);
         for (String name : volumes) {
-            if (agents.session(node)
-                    .filter(session -> Feature.KEPT_COPIES.existsIn(session.maxLogFormat()))
-                    .isEmpty()) {
+            if (!isConnected(node)) {
                 return;
             }
             try (var call = once.open(node, VolumeCommand.newBuilder().setConfirmHandover(name), () -> {})) {
@@ -247,44 +222,8 @@ public final class VolumeNodes {
         }
     }
 
-    boolean keepsReplacedData(NodeId node, AbortCheck abortCheck) throws StatusException, InterruptedException {
-        return Feature.KEPT_COPIES.existsIn(
-                session(node, hostname(node), abortCheck).maxLogFormat());
-    }
-
-    boolean reportsRoom(NodeId node, AbortCheck abortCheck) throws StatusException, InterruptedException {
-        return Feature.COPY_LINEAGE.existsIn(
-                session(node, hostname(node), abortCheck).maxLogFormat());
-    }
-
-    /** Whether the node's agent can be either end of a direct transfer. */
-    boolean supportsDirectTransfer(NodeId node) {
-        return agents.session(node)
-                .filter(session -> Feature.DIRECT_VOLUME_TRANSFERS.existsIn(session.maxLogFormat()))
-                .isPresent();
-    }
-
-    boolean supportsExactSync(NodeId node) {
-        return agents.session(node)
-                .filter(session -> Feature.EXACT_VOLUME_SYNC.existsIn(session.maxLogFormat()))
-                .isPresent();
-    }
-
-    /** Two daemons of version 1.1.0 can corrupt a copy. A newer one prevents that from either end. */
-    void requireExactSync(NodeId from, NodeId to, AbortCheck abortCheck) throws StatusException, InterruptedException {
-        String source = VolumeReasons.name(publisher.state(), from);
-        String target = VolumeReasons.name(publisher.state(), to);
-        if (!Feature.EXACT_VOLUME_SYNC.existsIn(session(to, target, abortCheck).maxLogFormat())
-                && !Feature.EXACT_VOLUME_SYNC.existsIn(
-                        session(from, source, abortCheck).maxLogFormat())) {
-            throw new SyncImpossible("the daemons on nodes " + source + " and " + target
-                    + " are too old to copy a volume that is in use without the risk of corrupting it; upgrade them");
-        }
-    }
-
-    /** Empty if the node is not connected, or is too old to have synced copies. */
-    Optional<AgentSession> syncSession(NodeId node) {
-        return agents.session(node).filter(session -> Feature.VOLUME_SYNC.existsIn(session.maxLogFormat()));
+    Optional<AgentSession> currentSession(NodeId node) {
+        return agents.session(node);
     }
 
     VolumePeer.Builder peer(NodeId node, String token) {
@@ -313,19 +252,6 @@ public final class VolumeNodes {
         try (var call = open(node, VolumeCommand.newBuilder().setSync(command), abortCheck)) {
             return call.finishWithNames();
         }
-    }
-
-    /** Whether the node's agent can confirm that it has a synced copy or a host directory. */
-    boolean checksPresence(NodeId node) {
-        return agents.session(node)
-                .filter(session -> Feature.VOLUME_PRESENCE_CHECKS.existsIn(session.maxLogFormat()))
-                .isPresent();
-    }
-
-    /** Waits for the node's session, so that a node that is reconnecting is not taken for an older one. */
-    boolean supportsPrefetch(NodeId node, AbortCheck abortCheck) throws StatusException, InterruptedException {
-        return Feature.IMAGE_PREFETCH.existsIn(
-                session(node, hostname(node), abortCheck).maxLogFormat());
     }
 
     boolean isConnected(NodeId node) {

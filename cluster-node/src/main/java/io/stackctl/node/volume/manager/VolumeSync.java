@@ -4,7 +4,6 @@ import io.grpc.StatusException;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.NodeId;
-import io.stackctl.cluster.format.Feature;
 import io.stackctl.cluster.standby.StandbyState;
 import io.stackctl.wire.proto.ExecInput;
 import io.stackctl.wire.proto.SyncCommand;
@@ -95,15 +94,12 @@ final class VolumeSync {
     /** Returns when the target has the verified copy on disk under the ID {@code copy}. {@code expectedBytes} is 0 if unknown. */
     void run(String copy, SyncSend.Pass pass, long expectedBytes, AbortCheck abortCheck)
             throws StatusException, InterruptedException {
-        nodes.requireExactSync(from, to, abortCheck);
         noWriters = false;
         String token = UUID.randomUUID().toString();
         receive.setCopy(copy).setBackground(pass == SyncSend.Pass.CONSISTENT).setSender(nodes.peer(from, token));
         var send = SyncSend.newBuilder()
                 .setPass(pass)
-                .setPagedFiles(nodes.syncSession(to)
-                        .filter(session -> Feature.PAGED_FILES.existsIn(session.maxLogFormat()))
-                        .isPresent())
+                .setPagedFiles(true)
                 .setWithoutEngine(withoutEngine)
                 .setCheckWriters(checksWriters)
                 .setReceiver(nodes.peer(to, token).setAddress(relayed ? "" : nodes.address(to)));

@@ -146,8 +146,7 @@ record VolumeTransfer(
 
     /** A volume that was created outside the cluster has no record while the deploy that needs it is refused. */
     private static boolean canRecord(ClusterState state, String name) {
-        return state.settings().locatesVolumes()
-                && state.volumes().size() < Limits.VOLUMES
+        return state.volumes().size() < Limits.VOLUMES
                 && !state.volumes().contains(name)
                 && VolumeUsers.of(state).of(name).isEmpty();
     }
@@ -231,10 +230,6 @@ record VolumeTransfer(
                         .addAllHostDirectories(paths)
                         .build(),
                 client);
-        if (!nodes.checksPresence(node)) {
-            throw Refusals.refused("the daemon on node " + VolumeReasons.name(publisher.state(), node)
-                    + " is too old to check for " + paths.getFirst() + "; upgrade it");
-        }
     }
 
     private static boolean hasDisappeared(ClusterState state, List<String> volumes, NodeId node) {
@@ -358,18 +353,14 @@ record VolumeTransfer(
                         .setTree(true);
                 keepPresentData(write, target);
                 var read = VolumeRead.newBuilder().setName(name).setTree(true);
-                if (nodes.supportsDirectTransfer(from) && nodes.supportsDirectTransfer(to)) {
-                    var token = UUID.randomUUID().toString();
-                    write.setSender(nodes.peer(from, token));
-                    read.setReceiver(nodes.peer(to, token).setAddress(nodes.address(to)));
-                }
+                var token = UUID.randomUUID().toString();
+                write.setSender(nodes.peer(from, token));
+                read.setReceiver(nodes.peer(to, token).setAddress(nodes.address(to)));
                 var writer = nodes.open(to, VolumeCommand.newBuilder().setWrite(write), lease);
                 writers.add(writer);
-                reportRoom(write, writer);
-                if (write.hasSender()) {
-                    // Wait until the target reports that it is ready for the source's connection.
-                    var _ = writer.next();
-                }
+                reportRoom(writer);
+                // Wait until the target reports that it is ready for the source's connection.
+                var _ = writer.next();
                 ExecOutput sent = send(read, original.getSize(), from, writer, lease);
                 verify(name, sent.getDigest(), sent.getLineageList(), writer);
             }
@@ -405,10 +396,8 @@ record VolumeTransfer(
             long relayed = 0;
             var output = reader.next();
             if (output.hasOutput()) {
-                client.reportStep("Sending " + read.getName() + " through the leader, because "
-                        + (read.hasReceiver()
-                                ? "the nodes cannot connect to each other"
-                                : "a node runs an older version"));
+                client.reportStep("Sending " + read.getName()
+                        + " through the leader, because the nodes cannot connect to each other");
             }
             for (; !output.hasDigest(); output = reader.next()) {
                 if (output.hasOutput()) {
@@ -454,7 +443,7 @@ record VolumeTransfer(
             lease.begin(Optional.empty(), target.nonEmptyVolumes());
             client.reportStep("Writing " + name + " on " + target.hostname());
             try (var writer = nodes.open(to, VolumeCommand.newBuilder().setWrite(write), lease)) {
-                reportRoom(write, writer);
+                reportRoom(writer);
                 long bytes = 0;
                 for (; !part.hasDigest(); part = parts.next(lease)) {
                     writer.send(ExecInput.newBuilder().setInput(part.getData()));
@@ -469,10 +458,7 @@ record VolumeTransfer(
     }
 
     /** Names the copies that the node deleted to make room. This precedes the data, because the transfer may fail. */
-    private void reportRoom(VolumeWrite.Builder write, NodeCall writer) throws StatusException, InterruptedException {
-        if (!write.getReportsRoom()) {
-            return;
-        }
+    private void reportRoom(NodeCall writer) throws StatusException, InterruptedException {
         for (var output = writer.next(); output.hasVolume(); output = writer.next()) {
             KeptCopyReport.reportDeleted(output.getVolume().getName(), client);
         }
@@ -502,23 +488,16 @@ record VolumeTransfer(
     }
 
     /** Only the remains of an interrupted transfer are not worth keeping. */
-    private void keepPresentData(VolumeWrite.Builder write, NodeCopies target)
-            throws StatusException, InterruptedException {
+    private static void keepPresentData(VolumeWrite.Builder write, NodeCopies target) {
         String name = write.getName();
         ClusterState state = target.state();
         write.setKeep(!target.isIncomplete(name))
-                .setReportsRoom(nodes.reportsRoom(target.node(), client))
+                .setReportsRoom(true)
                 .setReplacesCurrent(state.volumes()
                         .get(name)
                         .filter(known -> known.copies().containsKey(target.node()))
                         .map(known -> known.isOn(target.node()))
                         .orElseGet(() -> VolumeUsers.of(state).isGlobal(name)));
-        if (write.getKeep()
-                && target.nonEmptyVolumes().contains(name)
-                && !nodes.keepsReplacedData(target.node(), client)) {
-            client.warn("the daemon on node " + target.hostname() + " is too old to keep the previous data of volume "
-                    + name + ", and deletes it");
-        }
     }
 
     private void activate(List<NodeCall> writers, NodeId to, TransferLease lease)

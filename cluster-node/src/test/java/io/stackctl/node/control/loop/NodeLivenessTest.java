@@ -464,14 +464,13 @@ class NodeLivenessTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"SILENCE, 11, true", "REFUSED, 11, false", "SILENCE, 10, false"})
-    void aHostThatFallsSilentAfterItsDaemonWasStoppedHasShutDown(ProbeResult probe, int format, boolean shutDown) {
+    @CsvSource({"SILENCE, true", "REFUSED, false"})
+    void aHostThatFallsSilentAfterItsDaemonWasStoppedHasShutDown(ProbeResult probe, boolean shutDown) {
         liveness.sessionStarted(NODE, 1, at(1));
         Instant backBy = liveness.sessionEnded(NODE, 1, Optional.of(Duration.ofSeconds(60)), at(10))
                 .orElseThrow();
         liveness.probed(NODE, probe, at(11));
-        ClusterState stopped = state.with(NodeReports.daemonStopped(state, NODE, backBy, at(10)))
-                .with(new Change.PutSettings(state.settings().withFormat(format)));
+        ClusterState stopped = state.with(NodeReports.daemonStopped(state, NODE, backBy, at(10)));
 
         Node node = stopped.with(liveness.changes(stopped, at(100)))
                 .nodes()

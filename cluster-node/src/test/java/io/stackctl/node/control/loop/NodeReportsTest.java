@@ -12,6 +12,7 @@ import io.stackctl.cluster.NodeCondition;
 import io.stackctl.cluster.NodeCondition.Kind;
 import io.stackctl.event.ClusterEvents;
 import io.stackctl.fixtures.NodeBuilder;
+import io.stackctl.node.store.LogFormat;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.wire.ConditionReport;
 import io.stackctl.wire.FieldFormats;
@@ -28,8 +29,7 @@ class NodeReportsTest {
     private static final Node NODE = NodeBuilder.node("n1", 1L << 30, START);
 
     private ClusterState state = ClusterState.EMPTY.with(List.of(
-            new Change.PutSettings(ClusterSettings.INITIAL.withFormat(NodeCondition.FORMAT)),
-            new Change.PutNode(NODE)));
+            new Change.PutSettings(ClusterSettings.INITIAL.withFormat(LogFormat.HIGHEST)), new Change.PutNode(NODE)));
     private Instant now = START;
 
     @Test
@@ -52,24 +52,6 @@ class NodeReportsTest {
                 .isEmpty();
         assertThat(changes(new ConditionReport(Map.of(), Set.of(Kind.values()))))
                 .isEmpty();
-    }
-
-    @Test
-    void anOlderFormatStoresNoConditions() {
-        state = state.with(new Change.PutSettings(state.settings().withFormat(NodeCondition.FORMAT - 1)));
-
-        assertThat(changes(new ConditionReport(Map.of(Kind.DNS, "down"), Set.of())))
-                .isEmpty();
-    }
-
-    @Test
-    void aDaemonThatIsTooOldToEndConditionsLosesThem() {
-        report(Map.of(Kind.DISK_FULL, "full"));
-
-        assertThat(NODE.description().maxLogFormat()).isLessThan(NodeCondition.FORMAT);
-        state = state.with(NodeReports.sessionStarted(state, NODE.id(), NODE.description(), "192.0.2.1", now));
-
-        assertThat(stored()).isEmpty();
     }
 
     @Test

@@ -27,7 +27,6 @@ import io.stackctl.node.store.LogFormat;
 import io.stackctl.problem.Problem;
 import io.stackctl.problem.Problems;
 import io.stackctl.reconcile.Tick;
-import io.stackctl.wire.FieldFormats;
 import io.stackctl.wire.TransactionCodec;
 import io.stackctl.wire.WebhookCodec;
 import java.io.IOException;
@@ -188,11 +187,8 @@ class NotifierTest {
     }
 
     @Test
-    void aWebhookIsRefusedInAMixedClusterAndBeyondTheLimit() {
+    void aWebhookIsRefusedBeyondTheLimit() {
         var context = new Request.Context(Instant.EPOCH, new RandomIds());
-        var older = store.state().with(new Change.PutSettings(SETTINGS.withFormat(Webhook.FORMAT - 1)));
-        assertThat(addition("team", receiver.url()).plan(older, context).toString())
-                .contains("upgrade all managers first");
 
         var full = store.state();
         for (int i = 0; i < NotifyLimits.MAX_WEBHOOKS; i++) {
@@ -261,18 +257,11 @@ class NotifierTest {
     }
 
     @Test
-    void aHeartbeatNeedsUpgradedManagersAndIsListedByOlderClients() throws Exception {
-        var addition = addition("alive", Webhook.Type.HEARTBEAT, receiver.url());
-        var mixed = store.state().with(new Change.PutSettings(SETTINGS.withFormat(Webhook.FORMAT)));
-        assertThat(addition.plan(mixed, new Request.Context(Instant.EPOCH, new RandomIds()))
-                        .toString())
-                .contains("upgrade all managers first");
+    void aHeartbeatKeepsItsTypeWhenItIsStored() throws Exception {
+        Webhook webhook =
+                addition("alive", Webhook.Type.HEARTBEAT, receiver.url()).webhook();
 
-        var message = WebhookCodec.toMessage(addition.webhook());
-        assertThat(WebhookCodec.read(message)).isEqualTo(addition.webhook());
-        assertThat(WebhookCodec.read(FieldFormats.withoutNewerFields(message, Webhook.FORMAT))
-                        .type())
-                .isEqualTo(Webhook.Type.JSON);
+        assertThat(WebhookCodec.read(WebhookCodec.toMessage(webhook))).isEqualTo(webhook);
     }
 
     @Test

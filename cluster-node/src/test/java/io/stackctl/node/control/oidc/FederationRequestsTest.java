@@ -58,8 +58,7 @@ class FederationRequestsTest {
         };
     }
 
-    private void upgradeAndAddRule() {
-        state = state.with(new Change.PutSettings(state.settings().withFormat(Grant.FORMAT)));
+    private void addRule() {
         assertThat(query(new FederationRequests.AddRule(ID, RULE, Consent.NONE)))
                 .isEmpty();
     }
@@ -73,30 +72,28 @@ class FederationRequestsTest {
     }
 
     @Test
-    void aRuleWaitsForAllManagersToBeUpgraded() {
-        assertThat(query(new FederationRequests.AddRule(ID, RULE, Consent.NONE)))
-                .contains("upgrade all managers");
-        upgradeAndAddRule();
+    void aRuleNameIsUnique() {
+        addRule();
         assertThat(query(new FederationRequests.AddRule(ID, RULE, Consent.NONE)))
                 .contains("already exists");
     }
 
     @Test
     void aTokenStaysUsedAfterItsRuleIsReplaced() {
-        upgradeAndAddRule();
+        addRule();
         assertThat(query(exchange("one"))).isEmpty();
 
         assertThat(query(new FederationRequests.RemoveRules(ID, List.of("shop"))))
                 .isEmpty();
         assertThat(state.trust().orElseThrow().clients()).isEmpty();
         assertThat(query(exchange("two"))).contains("was removed");
-        upgradeAndAddRule();
+        addRule();
         assertThat(query(exchange("one"))).contains("already used");
     }
 
     @Test
     void expiredRecordsMakeRoomWithoutRevivingTheirTokens() {
-        upgradeAndAddRule();
+        addRule();
         for (int job = 0; job < OidcLimits.MAX_CERTIFICATES_PER_RULE; job++) {
             assertThat(query(exchange("job" + job))).isEmpty();
         }
@@ -111,7 +108,7 @@ class FederationRequestsTest {
     }
 
     @Test
-    void eventsAndWorkflowsAreRefusedUntilEveryManagerEnforcesThem() {
+    void aRuleMayRestrictItsEvents() {
         var rule = new TrustRule(
                 "strict",
                 RULE.provider(),
@@ -123,11 +120,7 @@ class FederationRequestsTest {
                 RULE.life(),
                 List.of("push"),
                 Optional.empty());
-        upgradeAndAddRule();
-        assertThat(query(new FederationRequests.AddRule(ID, rule, Consent.NONE)))
-                .contains("upgrade all managers");
 
-        state = state.with(new Change.PutSettings(state.settings().withFormat(TrustRule.TRIGGER_FORMAT)));
         assertThat(query(new FederationRequests.AddRule(ID, rule, Consent.NONE)))
                 .isEmpty();
     }

@@ -89,19 +89,13 @@ class ClientCertificateRequestsTest {
     }
 
     @Test
-    void aScopedGrantWaitsUntilEveryManagerEnforcesIt() {
+    void aGrantIsReplacedForEveryCertificateOfTheName() {
         var grant = new Grant(Grant.Role.VIEW, List.of("shop"), List.of());
         var context = new Request.Context(NOW, new RandomIds());
         var update = new ClientCertificateRequests.Update(new RequestId("r"), List.of("ci"), grant);
-        var admit = new ClientCertificateRequests.Admit(
-                new RequestId("r"), client("z5", "bob", 1).withGrant(grant));
-        var mixed = STATE.with(new Change.PutSettings(STATE.settings().withFormat(Grant.FORMAT - 1)));
-        assertThat(update.plan(mixed, context)).asString().contains("upgrade the daemon on all managers");
-        assertThat(admit.plan(mixed, context)).asString().contains("upgrade the daemon on all managers");
 
-        var upgraded = STATE.with(new Change.PutSettings(STATE.settings().withFormat(Grant.FORMAT)));
-        var changes = ((Request.Planned.Accepted<?>) update.plan(upgraded, context)).changes();
-        assertThat(upgraded.with(changes).trust().orElseThrow().clients())
+        var changes = ((Request.Planned.Accepted<?>) update.plan(STATE, context)).changes();
+        assertThat(STATE.with(changes).trust().orElseThrow().clients())
                 .extracting(Trust.Client::grant)
                 .containsExactly(grant, grant, Grant.ADMIN);
     }

@@ -21,8 +21,8 @@ class ClusterRequestsTest {
     }
 
     @Test
-    void anUpgradedClusterOptsInToEachDiskLimitOnceAllManagersCanStoreIt() {
-        var upgraded = ClusterState.EMPTY.settings().withFormat(8);
+    void anUpgradedClusterOptsInToEachDiskLimit() {
+        var upgraded = ClusterState.EMPTY.settings();
         var on = Optional.of(true);
 
         assertThat(diskLimits(upgraded, on, Optional.empty())).isEqualTo("true false");
@@ -30,8 +30,6 @@ class ClusterRequestsTest {
         assertThat(diskLimits(
                         upgraded.withLogRotation(true).withImageCleanup(true), Optional.of(false), Optional.empty()))
                 .isEqualTo("false true");
-        assertThat(diskLimits(upgraded.withFormat(7), on, Optional.empty()))
-                .contains("until all managers are upgraded");
     }
 
     private static String diskLimits(ClusterSettings before, Optional<Boolean> logs, Optional<Boolean> images) {

@@ -101,7 +101,7 @@ final class AgentSessionTest {
     void aNodeThatDiesWhileSomethingLargeIsInTransitIsLostAsSoonAsAnyOther() throws Exception {
         // The send timeout would also end the session, but later.
         assertThat(ControlPlaneFixture.LIMIT).isLessThan(Limits.SEND_TIMEOUT);
-        var session = world.session(new Outbox<>(new Peer(2)), true);
+        var session = world.session(new Outbox<>(new Peer(2)));
         var thread = Thread.ofVirtual().start(session::run);
         assertThat(thread.join(ControlPlaneFixture.LIMIT)).isTrue();
     }
@@ -110,7 +110,7 @@ final class AgentSessionTest {
     void aSessionThatWaitsForASlotSendsHeartbeatsAndThenTheLatestState() {
         var slots = new UpdatePermits(1);
         var peer = new Peer(Integer.MAX_VALUE);
-        var session = world.session(new Outbox<>(peer), true, slots);
+        var session = world.session(new Outbox<>(peer), slots);
         var thread = Thread.ofVirtual().unstarted(session::run);
         try (var _ = slots.request()) {
             thread.start();
@@ -129,7 +129,7 @@ final class AgentSessionTest {
     void aSessionThatEndsWhileWaitingGivesUpItsPlace() throws Exception {
         var slots = new UpdatePermits(1);
         var peer = new Peer(Integer.MAX_VALUE);
-        var session = world.session(new Outbox<>(peer), true, slots);
+        var session = world.session(new Outbox<>(peer), slots);
         try (var _ = slots.request()) {
             var thread = Thread.ofVirtual().start(session::run);
             awaitMessage(session, peer, ManagerMessage::hasHeartbeat);
@@ -217,7 +217,7 @@ final class AgentSessionTest {
 
     private Assignments firstAssignments(Optional<ResumePoint> offered) {
         var peer = new Peer(Integer.MAX_VALUE);
-        var session = world.session(new Outbox<>(peer), true);
+        var session = world.session(new Outbox<>(peer));
         offered.ifPresent(session::resumeFrom);
         var thread = Thread.ofVirtual().start(session::run);
         var first = awaitMessage(session, peer, ManagerMessage::hasAssignments);
@@ -237,7 +237,7 @@ final class AgentSessionTest {
     void aLargeConfigComesInPiecesBehindTheAssignments() {
         var content = content();
         deploy(content);
-        var pieces = pieces(true, content.size());
+        var pieces = pieces(content.size());
 
         assertThat(pieces)
                 .allSatisfy(
@@ -251,7 +251,7 @@ final class AgentSessionTest {
     void anEmptyConfigReachesTheAgent() {
         deploy(ByteString.EMPTY);
         var peer = new Peer(Integer.MAX_VALUE);
-        var session = world.session(new Outbox<>(peer), true);
+        var session = world.session(new Outbox<>(peer));
         var thread = Thread.ofVirtual().start(session::run);
         try {
             Await.until("the config", ControlPlaneFixture.LIMIT, () -> {
@@ -267,17 +267,10 @@ final class AgentSessionTest {
         assertThat(peer.taken).allMatch(message -> contentBytes(message) == 0);
     }
 
-    @Test
-    void anAgentOfAnOlderVersionGetsItWithTheAssignments() {
-        var content = content();
-        deploy(content);
-        assertThat(pieces(false, content.size())).isEmpty();
-    }
-
     /** Runs a session until the given number of content bytes has arrived. */
-    private List<ContentPiece> pieces(boolean taken, int bytes) {
+    private List<ContentPiece> pieces(int bytes) {
         var peer = new Peer(Integer.MAX_VALUE);
-        var session = world.session(new Outbox<>(peer), taken);
+        var session = world.session(new Outbox<>(peer));
         var thread = Thread.ofVirtual().start(session::run);
         Await.until("the config", ControlPlaneFixture.LIMIT, () -> {
             session.messageHandled();

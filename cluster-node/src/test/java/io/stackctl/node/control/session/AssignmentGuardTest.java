@@ -46,7 +46,7 @@ final class AssignmentGuardTest {
     private static final ServiceId SERVICE = new ServiceId("s1");
 
     private final Quarantines quarantines = new Quarantines(InstantSource.system(), () -> {});
-    private final AssignmentFeed feed = new AssignmentFeed(true, LogFormat.HIGHEST, Comparisons.UNCACHED, quarantines);
+    private final AssignmentFeed feed = new AssignmentFeed(LogFormat.HIGHEST, Comparisons.UNCACHED, quarantines);
 
     @Test
     void theNodeStillReceivesTheTaskAndTheServiceIsQuarantined() {

@@ -91,7 +91,7 @@ final class DeferredUpdateTest {
         loop.awaitLeading(LIMIT);
         var description = store.state().nodes().get(NODE).orElseThrow().description();
         loop.post(new Message.SessionStarted(NODE, 1, description, "192.0.2.1", false));
-        var node = new AgentSession.ConnectedNode(NODE, false, "192.0.2.1", true, true, true, LogFormat.HIGHEST);
+        var node = new AgentSession.ConnectedNode(NODE, false, "192.0.2.1", LogFormat.HIGHEST);
         var session = new AgentSession(
                 node, 1, publisher, loop, new UpdatePermits(1), new Outbox<>(peer), _ -> Optional.empty());
         Thread.ofVirtual().start(session::run);

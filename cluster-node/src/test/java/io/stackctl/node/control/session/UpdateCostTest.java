@@ -93,7 +93,7 @@ final class UpdateCostTest {
         long allocated = 0;
         for (var node : before.state().nodes()) {
             var known = before.picture(node.id());
-            var feed = new AssignmentFeed(true, LogFormat.HIGHEST, shared, publisher.quarantines());
+            var feed = new AssignmentFeed(LogFormat.HIGHEST, shared, publisher.quarantines());
             feed.resumeFrom(Optional.of(known));
             long start = threads.getCurrentThreadAllocatedBytes();
             var message = feed.next(after.pictureAfter(before, known, shared), after.state())

@@ -57,12 +57,6 @@ class JoinConnectivityCheckTest {
     }
 
     @Test
-    void anOlderManagerIsQueriedOnce() throws Exception {
-        assertThat(warning(true)).isEmpty();
-        assertThat(requested).hasValue(1);
-    }
-
-    @Test
     void nothingIsQueriedWhereNoTunnelRoutesAnywhere() throws Exception {
         assertThat(warning(false, reply(path(SELF, "a").setDatagrams(false)))).isEmpty();
         assertThat(requested).hasValue(0);

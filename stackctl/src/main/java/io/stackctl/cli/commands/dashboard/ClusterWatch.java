@@ -161,7 +161,7 @@ final class ClusterWatch implements AutoCloseable {
                 .map(Responses.StackSummary::stack)
                 .toList();
         tasks = client.tasks(Optional.empty(), List.of());
-        backups = queryOrFallback(client.backups()::describeIfSupported, BackupOverview.NONE);
+        backups = queryOrFallback(client.backups()::describe, BackupOverview.NONE);
     }
 
     private String snapshot() throws ClusterException, InterruptedException {

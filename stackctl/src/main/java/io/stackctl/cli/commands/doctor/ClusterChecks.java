@@ -3,7 +3,6 @@ package io.stackctl.cli.commands.doctor;
 import io.stackctl.cli.client.Responses;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeCondition;
-import io.stackctl.cluster.format.Feature;
 import io.stackctl.problem.Problem;
 import io.stackctl.problem.ProblemKind;
 import java.io.IOException;
@@ -50,9 +49,8 @@ public final class ClusterChecks {
             findings.add(Finding.ok("nodes", "0 of " + nodes.nodes().size() + " nodes are down"));
         }
         findings.addAll(engines());
-        boolean allReport = nodes.nodes().stream()
-                .allMatch(node ->
-                        Feature.NODE_CONDITIONS.existsIn(node.description().maxLogFormat()));
+        boolean allReport =
+                nodes.nodes().stream().allMatch(node -> node.description().maxLogFormat() > 0);
         if (allReport && hasNo(ProblemKind.NODE_CONDITION)) {
             findings.add(Finding.ok("conditions", "no node reports a problem"));
         }

@@ -197,7 +197,7 @@ public final class DoctorCommand implements Callable<Integer> {
         }
         try {
             var nodes = client.nodes();
-            var backups = client.backups().describeIfSupported();
+            var backups = client.backups().describe();
             var tasks = client.tasks(Optional.empty(), List.of());
             List<Problem> problems = problems(client, tasks, backups);
             var checks = new ClusterChecks(nodes, problems);
@@ -345,7 +345,6 @@ public final class DoctorCommand implements Callable<Integer> {
         }
     }
 
-    /** Runs the connectivity check, which older managers do not support. */
     private static List<Finding> connectivity(ClusterClient client, Responses.Nodes nodes)
             throws ClusterException, InterruptedException {
         if (nodes.nodes().size() < 2) {
@@ -360,7 +359,7 @@ public final class DoctorCommand implements Callable<Integer> {
             return List.of(Finding.warn(
                     "packets between containers",
                     "the managers could not run the connectivity check: " + failure.getMessage(),
-                    "upgrade the managers, or run stackctl doctor again"));
+                    "run stackctl doctor again"));
         }
     }
 
@@ -384,7 +383,7 @@ public final class DoctorCommand implements Callable<Integer> {
             return List.of(Finding.warn(
                     HostChecks.CHECK,
                     "the managers could not query the nodes: " + failure.getMessage(),
-                    "upgrade the managers, or run stackctl doctor again"));
+                    "run stackctl doctor again"));
         }
     }
 }

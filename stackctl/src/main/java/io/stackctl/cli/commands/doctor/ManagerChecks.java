@@ -4,7 +4,6 @@ import io.stackctl.cli.client.Responses;
 import io.stackctl.cli.client.state.Diagnosis;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeCondition;
-import io.stackctl.cluster.format.Feature;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -95,27 +94,10 @@ public final class ManagerChecks {
                         findings);
             }
         }
-        checkSessionClocks(second, findings);
-        second.peers().forEach(other -> other.reply().ifPresent(reply -> checkSessionClocks(reply, findings)));
         return findings.isEmpty() && nodes.nodes().stream().noneMatch(node -> node.has(NodeCondition.Kind.CLOCK))
                 ? List.of(
                         Finding.ok("clocks", "clocks differ by less than " + Limits.MAX_CLOCK_SKEW.toSeconds() + " s"))
                 : findings;
-    }
-
-    /**
-     * Compares the clock readings taken when each node connected to the manager. They may be old, so they are skipped
-     * if every node is new enough to report clock skew as a node condition.
-     */
-    private void checkSessionClocks(Diagnosis manager, List<Finding> findings) {
-        if (nodes.nodes().stream()
-                .allMatch(node ->
-                        Feature.NODE_CONDITIONS.existsIn(node.description().maxLogFormat()))) {
-            return;
-        }
-        for (var clock : manager.clocks()) {
-            compareClocks(manager.node(), clock.managerTime(), clock.node(), clock.nodeTime(), findings);
-        }
     }
 
     private void compareClocks(

@@ -1,11 +1,8 @@
 package io.stackctl.cli.commands.node;
 
-import io.stackctl.cli.client.ManagerFormats;
 import io.stackctl.cli.client.Responses;
 import io.stackctl.cluster.Desired;
-import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Task;
-import io.stackctl.cluster.format.Feature;
 import io.stackctl.rollout.DrainedServers;
 import io.stackctl.rollout.Evictions;
 import io.stackctl.spec.Restart;
@@ -19,15 +16,13 @@ import java.util.List;
 final class DrainWarnings {
     private DrainWarnings() {}
 
-    /** {@code onNode} has the node's tasks from before the drain, and {@code nodes} all nodes of the cluster. */
-    static List<String> of(Responses.Tasks onNode, List<Node> nodes) {
-        boolean serversMove =
-                ManagerFormats.firstWithout(Feature.DRAINED_SERVERS, nodes).isEmpty();
+    /** {@code onNode} has the node's tasks from before the drain. */
+    static List<String> of(Responses.Tasks onNode) {
         var warnings = new ArrayList<String>();
         for (var service : onNode.services()) {
             ServiceSpec spec = service.spec();
             boolean runs = service.tasks().stream()
-                    .filter(task -> !(serversMove && isMovedAsServer(onNode, spec, task)))
+                    .filter(task -> !isMovedAsServer(onNode, spec, task))
                     .anyMatch(task -> task.alive() && task.shouldRun() && task.desired() != Desired.READY);
             if (runs
                     && spec.restart().condition() == Restart.Condition.NONE

@@ -98,17 +98,9 @@ final class DrainedVolumes {
     }
 
     private List<VolumeState> onNode(List<String> names) throws ClusterException, InterruptedException {
-        try {
-            return client.volumes().list(names, false).volumes().stream()
-                    .filter(this::isUsedOnNode)
-                    .toList();
-        } catch (ClusterException failure) {
-            // Such a manager does not keep tasks with their volumes.
-            if (failure.reason() == ClusterException.Reason.UNSUPPORTED) {
-                return List.of();
-            }
-            throw failure;
-        }
+        return client.volumes().list(names, false).volumes().stream()
+                .filter(this::isUsedOnNode)
+                .toList();
     }
 
     private boolean isUsedOnNode(VolumeState volume) {

@@ -12,7 +12,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code stackctl node promote}. */
@@ -26,10 +25,6 @@ public final class PromoteNodesCommand implements Callable<Integer> {
     @Parameters(arity = "1..*", paramLabel = "NODE", description = "Node IDs or hostnames")
     private List<String> nodes = new ArrayList<>();
 
-    /** Has no effect; accepted because earlier versions of stackctl accepted it. */
-    @Option(names = "--force", hidden = true)
-    private boolean force;
-
     public PromoteNodesCommand(CommandContext context) {
         this.context = context;
     }
@@ -37,7 +32,7 @@ public final class PromoteNodesCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         var update = new SwarmClient.NodeUpdate(
-                Optional.empty(), Optional.of(Node.Role.MANAGER), new TreeMap<>(), List.of(), force);
+                Optional.empty(), Optional.of(Node.Role.MANAGER), new TreeMap<>(), List.of(), false);
         try (var client = context.connect()) {
             for (var node : nodes) {
                 boolean changed = client.swarm().update(node, update);

@@ -89,11 +89,8 @@ final class StrandedVolumes {
             return check.warnings(
                     node.get(), client.volumes().list(List.of(), false).volumes());
         } catch (ClusterException failure) {
-            // A manager that does not support the call does not keep tasks with their volumes.
-            return failure.reason() == ClusterException.Reason.UNSUPPORTED
-                    ? List.of()
-                    : List.of("cannot tell whether node " + name + " has the only copy of a volume: "
-                            + failure.getMessage());
+            return List.of(
+                    "cannot tell whether node " + name + " has the only copy of a volume: " + failure.getMessage());
         }
     }
 

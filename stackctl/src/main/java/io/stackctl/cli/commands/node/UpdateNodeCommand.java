@@ -94,9 +94,7 @@ public final class UpdateNodeCommand implements Callable<Integer> {
         }
         try (var client = context.connect()) {
             Responses.Tasks before = tasksToDrain(client);
-            List<String> warnings = before.services().isEmpty()
-                    ? List.of()
-                    : DrainWarnings.of(before, client.managers().nodes());
+            List<String> warnings = DrainWarnings.of(before);
             client.swarm().update(node, new SwarmClient.NodeUpdate(availability, role, labels, removeLabels, force));
             context.printLine(node);
             warnings.forEach(warning -> context.printNotice("WARNING: " + warning));

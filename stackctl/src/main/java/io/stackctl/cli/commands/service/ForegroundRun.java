@@ -7,11 +7,9 @@ import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.framework.Interruption;
 import io.stackctl.cli.framework.Limits;
-import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Task;
 import io.stackctl.spec.ServiceSpec;
 import java.util.List;
-import java.util.Optional;
 
 /** Follows a one-off service from its creation to its removal. */
 final class ForegroundRun {
@@ -38,28 +36,16 @@ final class ForegroundRun {
         this.remove = remove;
     }
 
-    /** Returns the exit code. {@code oldManager} is a manager that cannot relay the stream. */
-    int follow(Optional<Node> oldManager) throws CommandException, ClusterException, InterruptedException {
+    /** Returns the exit code. */
+    int follow() throws CommandException, ClusterException, InterruptedException {
         var interruption = new Interruption(this::cleanUp);
         try {
-            if (oldManager.isPresent()) {
-                return new LoggedRun(streams, oldManager.get()).follow(client, service, watch);
-            }
-            Task task = watch.await(
-                    current -> current.phase().started() || oldNode(current).isPresent());
-            Optional<Node> oldNode = oldNode(task);
-            if (oldNode.isPresent()) {
-                return new LoggedRun(streams, oldNode.get()).follow(client, service, watch);
-            }
+            Task task = watch.await(current -> current.phase().started());
             return endedWithoutRunning(task) ? watch.outcome(task) : attach(task);
         } finally {
             cleanUp();
             interruption.close();
         }
-    }
-
-    private Optional<Node> oldNode(Task task) {
-        return watch.node(task).filter(LoggedRun::isTooOld);
     }
 
     private static boolean endedWithoutRunning(Task task) {

@@ -1,14 +1,12 @@
 package io.stackctl.cli.commands.service;
 
 import io.stackctl.cli.client.ClusterClient;
-import io.stackctl.cli.client.ManagerFormats;
 import io.stackctl.cli.client.RemoteCommand;
 import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.compose.LocalProject;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.framework.Limits;
-import io.stackctl.cluster.format.Feature;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -56,7 +54,6 @@ public final class PortForwardCommand implements Callable<Integer> {
         int port = parsePort(ports.substring(colon + 1), 1);
         int localPort = colon < 0 ? port : parsePort(ports.substring(0, colon), 0);
         try (var client = context.connect()) {
-            requireSupport(client);
             var name = LocalProject.service(context, client, target);
             // This call needs the same permissions as forwarding, so an insufficient role is reported now and not at
             // the first connection.
@@ -89,16 +86,6 @@ public final class PortForwardCommand implements Callable<Integer> {
                     "invalid port " + ports + ": expected PORT or LOCAL:PORT, with TCP ports from 1 to " + MAX_PORT);
         }
         return number;
-    }
-
-    private static void requireSupport(ClusterClient client)
-            throws CommandException, ClusterException, InterruptedException {
-        var tooOld = ManagerFormats.firstWithout(
-                Feature.PORT_FORWARDING, client.nodes().nodes());
-        if (tooOld.isPresent()) {
-            throw CommandException.error("manager " + tooOld.get().description().hostname()
-                    + " is too old to forward ports; run stackctl cluster upgrade");
-        }
     }
 
     private static ServerSocket listen(int localPort, int port) throws CommandException {

@@ -19,10 +19,6 @@ record ProcessStreams(Terminal terminal, InputSource source, boolean input, bool
         return tty ? Optional.of(TerminalSession.size()) : Optional.empty();
     }
 
-    ProcessStreams withoutTerminal() {
-        return new ProcessStreams(terminal, source, input, false, intended);
-    }
-
     boolean hasPendingInput() {
         return source.hasPendingInput(terminal);
     }

@@ -11,11 +11,9 @@ import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.framework.ExitCode;
 import io.stackctl.cli.framework.SpecCustomizer;
 import io.stackctl.cli.registry.RegistryCredentials;
-import io.stackctl.cluster.Node;
 import io.stackctl.compose.model.ImageReference;
 import io.stackctl.diagnostic.Suggestion;
 import io.stackctl.report.ServiceState;
-import io.stackctl.schedule.Constraints;
 import io.stackctl.spec.DnsName;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.StoredReference;
@@ -26,7 +24,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -216,37 +213,12 @@ public final class RunCommand implements Callable<Integer>, SpecCustomizer {
         return ExitCode.SUCCESS.number();
     }
 
-    private int runAttached(ClusterClient client, Optional<ServiceSpec> service, ProcessStreams requested)
+    private int runAttached(ClusterClient client, Optional<ServiceSpec> service, ProcessStreams streams)
             throws CommandException, ClusterException, InterruptedException {
-        ProcessStreams streams = requested;
-        List<Node> oldNodes = oldNodes(client, service);
-        if (!oldNodes.isEmpty()) {
-            if (streamOptions.requestsInput() || streamOptions.requestsTerminal() || LoggedRun.losesInput(streams)) {
-                throw LoggedRun.unsupported(
-                        oldNodes.getFirst(), "the command cannot get input or a terminal, and was not started");
-            }
-            streams = streams.withoutTerminal();
-        }
-        Optional<Node> oldManager = oldNodes.stream()
-                .filter(node -> node.role() == Node.Role.MANAGER)
-                .findFirst();
-        ServiceSpec spec = spec(service, streams.tty(), false);
-        if (oldManager.isEmpty()) {
-            spec = (streams.input() ? RunAttachment.INPUT_AND_OUTPUT : RunAttachment.OUTPUT).applyTo(spec);
-        }
+        RunAttachment attachment = streams.input() ? RunAttachment.INPUT_AND_OUTPUT : RunAttachment.OUTPUT;
+        ServiceSpec spec = attachment.applyTo(spec(service, streams.tty(), false));
         String id = client.createService(request(spec, service.isEmpty())).id();
-        return new ForegroundRun(context, client, spec, id, streams, remove).follow(oldManager);
-    }
-
-    /** The nodes that may have to relay or run the task, but cannot attach to it. */
-    private static List<Node> oldNodes(ClusterClient client, Optional<ServiceSpec> service)
-            throws ClusterException, InterruptedException {
-        Predicate<Node> allowed =
-                service.isPresent() ? Constraints.allowed(service.get().placement()) : _ -> true;
-        return client.nodes().nodes().stream()
-                .filter(LoggedRun::isTooOld)
-                .filter(node -> node.role() == Node.Role.MANAGER || (node.takesNewTasks() && allowed.test(node)))
-                .toList();
+        return new ForegroundRun(context, client, spec, id, streams, remove).follow();
     }
 
     private ServiceSpec spec(Optional<ServiceSpec> service, boolean tty, boolean openStdin) throws CommandException {

@@ -1,12 +1,10 @@
 package io.stackctl.cli.commands.service;
 
 import io.stackctl.cli.client.ClusterClient;
-import io.stackctl.cli.client.ManagerFormats;
 import io.stackctl.cli.client.Requests;
 import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.client.state.ContentKind;
 import io.stackctl.cluster.Bytes;
-import io.stackctl.cluster.format.Feature;
 import io.stackctl.plan.ObjectKind;
 import io.stackctl.plan.PlanStep;
 import io.stackctl.plan.StackPlan;
@@ -82,21 +80,14 @@ final class RunContents {
     }
 
     /** Returns a clause that says why the command cannot get the changed contents; empty if it can. */
-    Optional<String> obstacle(ServiceSpec spec) throws ClusterException, InterruptedException {
-        if (changed.isEmpty()) {
-            return Optional.empty();
-        }
+    Optional<String> obstacle(ServiceSpec spec) {
         for (FileReference file : spec.container().configs()) {
             if (file.mode() == ArchiveConfigs.SYNCED && isChangedArchive(file.name())) {
                 return Optional.of(
                         "the changed files at " + file.target() + " would be written to the service's volume");
             }
         }
-        Changed first = changed.getFirst();
-        return ManagerFormats.firstWithout(
-                        Feature.RUN_CONTENTS, client.managers().nodes())
-                .map(_ -> first.kind().noun() + " " + first.name()
-                        + " has changed, and a manager is too old to keep a temporary copy");
+        return Optional.empty();
     }
 
     private boolean isChangedArchive(String name) {

@@ -62,7 +62,7 @@ final class RunWatch {
         return await(_ -> deadline.hasExpired());
     }
 
-    Optional<Node> node(Task task) {
+    private Optional<Node> node(Task task) {
         return nodes.stream()
                 .filter(node -> task.node().equals(Optional.of(node.id())))
                 .findFirst();

@@ -1,23 +1,17 @@
 package io.stackctl.cli.commands.stack;
 
-import io.stackctl.backup.UpcomingRelease;
 import io.stackctl.cli.client.BackupClient.BackupId;
 import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.Requests;
 import io.stackctl.cli.client.VolumeClient;
 import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.client.state.BackupOverview;
-import io.stackctl.cli.client.state.VolumeState;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cluster.BackupRepository;
-import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.StackRevision;
-import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.StackSpec;
 import io.stackctl.spec.backup.BackupPolicy;
 import io.stackctl.spec.backup.BackupSettings;
-import io.stackctl.spec.backup.PolicyLabel;
-import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -40,7 +34,6 @@ final class DeployBackups {
     static Requests.Deploy backUp(ClusterClient client, Requests.Deploy request, VolumeClient.Progress progress)
             throws ClusterException, InterruptedException {
         try {
-            refuseIfManagerWouldSkipData(client, request.stack());
             var id = client.backups()
                     .createUnlessEmpty(request.stack(), progress)
                     .map(BackupId::value);
@@ -56,27 +49,6 @@ final class DeployBackups {
         }
     }
 
-    /** A manager of version 1.0.0 saves only the volumes that services mount now. */
-    private static void refuseIfManagerWouldSkipData(ClusterClient client, StackSpec stack)
-            throws ClusterException, InterruptedException {
-        List<String> names = new UpcomingRelease(stack.services(), List.of()).volumesToFind(ClusterState.EMPTY);
-        if (names.isEmpty() || client.backups().describe().coverage().isPresent()) {
-            return;
-        }
-        for (VolumeState volume : client.volumes().list(List.of(), false).volumes()) {
-            if (names.contains(volume.name()) && volume.services().isEmpty()) {
-                throw new ClusterException(
-                        ClusterException.Reason.OTHER,
-                        "the manager is too old to back up volume " + volume.name()
-                                + ", which no service mounts now; upgrade the managers");
-            }
-        }
-    }
-
-    private static boolean hasMountPolicy(ServiceSpec service) {
-        return BackupSettings.of(service).mounts().values().stream().anyMatch(PolicyLabel.Valid.class::isInstance);
-    }
-
     static void warnOfMissingRepositories(CommandContext context, ClusterClient client, StackSpec stack)
             throws InterruptedException {
         var repositories = stack.services().stream()
@@ -89,9 +61,6 @@ final class DeployBackups {
         }
         try {
             BackupOverview overview = client.backups().describe();
-            if (overview.coverage().isEmpty() && stack.services().stream().anyMatch(DeployBackups::hasMountPolicy)) {
-                context.printNotice("WARNING: x-backup on a mount has no effect until the managers are upgraded");
-            }
             var writable = overview.repositories().stream()
                     .filter(repository -> repository.mode() != BackupRepository.Mode.READ_ONLY)
                     .map(BackupRepository::name)

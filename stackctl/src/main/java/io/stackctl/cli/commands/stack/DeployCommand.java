@@ -2,7 +2,6 @@ package io.stackctl.cli.commands.stack;
 
 import io.stackctl.cli.build.ProjectImages;
 import io.stackctl.cli.client.ClusterClient;
-import io.stackctl.cli.client.ManagerFormats;
 import io.stackctl.cli.client.Requests;
 import io.stackctl.cli.client.Responses.DeployResult;
 import io.stackctl.cli.client.StackLock;
@@ -30,13 +29,9 @@ import io.stackctl.cli.wait.StartWait;
 import io.stackctl.cli.wait.WaitOptions;
 import io.stackctl.cluster.CanarySize;
 import io.stackctl.cluster.StackRevision;
-import io.stackctl.cluster.format.Feature;
 import io.stackctl.plan.ObjectKind;
 import io.stackctl.plan.PlanStep;
 import io.stackctl.plan.Subject;
-import io.stackctl.spec.StackSpec;
-import io.stackctl.spec.standby.StandbyPolicy;
-import io.stackctl.spec.standby.rules.StandbyConflicts;
 import io.stackctl.wire.LockHolder;
 import java.util.Comparator;
 import java.util.List;
@@ -334,7 +329,6 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand, G
             ClusterClient client, PreparedDeploy prepared, StackLock lock, ProgressPrinter printer) throws Exception {
         var request = prepared.withInputs(client).request();
         prepared.checkSkippedServices(client);
-        requireStandbySupport(client, request.stack());
         DeployBackups.warnOfMissingRepositories(context, client, request.stack());
         var hazards = HazardCheck.of(client);
         var deployed = accept.submit(
@@ -358,18 +352,6 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand, G
             hazards.requireAccepted(request);
         }
         return hazards.guard(backUp(client, request, printer), guarded -> submit(client, guarded, lock, printer));
-    }
-
-    /** An older leader would accept the standby's label, and ignore it. */
-    private static void requireStandbySupport(ClusterClient client, StackSpec spec)
-            throws CommandException, ClusterException, InterruptedException {
-        if (spec.services().stream().noneMatch(service -> StandbyPolicy.isDeclaredIn(service.labels()))) {
-            return;
-        }
-        var managers = client.managers().nodes();
-        if (ManagerFormats.firstWithout(Feature.STANDBYS, managers).isPresent()) {
-            throw CommandException.error(StandbyConflicts.OLD_MANAGERS);
-        }
     }
 
     private Requests.Deploy backUp(ClusterClient client, Requests.Deploy request, ProgressPrinter printer)

@@ -3,7 +3,6 @@ package io.stackctl.cli.commands.system;
 import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.client.state.ContentKind;
-import io.stackctl.cli.client.state.NetworkState;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.framework.ExitCode;
@@ -131,7 +130,12 @@ public final class InspectCommand implements Callable<Integer> {
             for (var task : service.tasks()) {
                 if (task.id().value().startsWith(id)) {
                     var spec = response.specs().getOrDefault(task.spec(), service.spec());
-                    found.add(TaskDetails.of(task, spec, task.addresses().isEmpty() ? List.of() : networks(client)));
+                    found.add(TaskDetails.of(
+                            task,
+                            spec,
+                            task.addresses().isEmpty()
+                                    ? List.of()
+                                    : client.networks().list()));
                 }
             }
         }
@@ -139,17 +143,5 @@ public final class InspectCommand implements Callable<Integer> {
             throw CommandException.error("task " + id + " is ambiguous (" + found.size() + " matches found)");
         }
         return found.stream().findFirst();
-    }
-
-    /** Returns an empty list if the daemon is too old to list networks. */
-    private static List<NetworkState> networks(ClusterClient client) throws ClusterException, InterruptedException {
-        try {
-            return client.networks().list();
-        } catch (ClusterException refused) {
-            if (refused.reason() == ClusterException.Reason.UNSUPPORTED) {
-                return List.of();
-            }
-            throw refused;
-        }
     }
 }

@@ -43,7 +43,7 @@ public final class ListVolumesCommand implements Callable<Integer> {
         try (var client = context.connect()) {
             var listed = client.volumes().list(List.of(), !list.namesOnly());
             var backups =
-                    list.namesOnly() ? BackupOverview.NONE : client.backups().describeIfSupported();
+                    list.namesOnly() ? BackupOverview.NONE : client.backups().describe();
             var ages = new HashMap<String, String>();
             backups.lastSuccessByVolume()
                     .forEach((volume, last) -> ages.put(

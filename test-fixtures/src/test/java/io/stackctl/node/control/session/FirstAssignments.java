@@ -16,7 +16,7 @@ public final class FirstAssignments {
     /** Encodes the node's tasks, with their secrets and registry credentials opened. Fails if the feed contains a bug. */
     public static Assignments of(Pictures nodeStates, NodeId node) {
         var quarantines = new Quarantines(InstantSource.system(), () -> {});
-        var message = new AssignmentFeed(false, LogFormat.HIGHEST, Comparisons.UNCACHED, quarantines)
+        var message = new AssignmentFeed(LogFormat.HIGHEST, Comparisons.UNCACHED, quarantines)
                 .next(nodeStates.picture(node), nodeStates.state())
                 .orElseThrow();
         ContainedBugs.assertNone(quarantines.bugCounts());
