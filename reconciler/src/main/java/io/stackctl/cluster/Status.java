@@ -1,6 +1,8 @@
 package io.stackctl.cluster;
 
 import io.stackctl.cluster.copy.StatusCopy;
+import io.stackctl.cluster.reason.HealthResults;
+import io.stackctl.cluster.reason.ListeningPorts;
 import io.stackctl.cluster.reason.TaskActivity;
 import io.stackctl.cluster.reason.TaskError;
 import io.stackctl.cluster.reason.TaskWarning;
@@ -28,6 +30,9 @@ import java.util.stream.Stream;
  *     at most {@link Limits#STATUS_WARNINGS}, each a sentence
  * @param anonymousVolumes the engine's names for the container's anonymous volumes, including those of the image, by path
  * @param writtenStorage by path, the anonymous volume or the host directory in which the node has found the task's data
+ * @param ports where the task was last seen to listen
+ * @param held whether the agent has reported the task as running, and the leader keeps it starting because it lacks a
+ *     port; only {@code rollout.PortReadiness} sets this
  */
 public record Status(
         Phase phase,
@@ -41,7 +46,10 @@ public record Status(
         boolean processExited,
         List<TaskWarning> typedWarnings,
         SortedMap<String, String> anonymousVolumes,
-        SortedMap<String, String> writtenStorage) {
+        SortedMap<String, String> writtenStorage,
+        ListeningPorts ports,
+        HealthResults health,
+        boolean held) {
     /** The start of {@link #error} while a task that fails its health check keeps running. */
     public static final String UNHEALTHY = "unhealthy";
 
@@ -59,6 +67,7 @@ public record Status(
     public record HostPort(int target, int published, io.stackctl.spec.PortSpec.Protocol protocol) {}
 
     public Status {
+        held = held && phase == Phase.STARTING;
         hostPorts = List.copyOf(hostPorts);
         typedWarnings = typedWarnings.size() <= Limits.STATUS_WARNINGS
                 ? List.copyOf(typedWarnings)
@@ -68,7 +77,7 @@ public record Status(
         writtenStorage = writtenStorage.isEmpty() ? NO_VOLUMES : Immutable.sorted((Map<String, String>) writtenStorage);
     }
 
-    /** Creates a status without written storage. */
+    /** Creates a status without written storage, ports or health results. */
     public Status(
             Phase phase,
             Instant at,
@@ -93,7 +102,10 @@ public record Status(
                 processExited,
                 typedWarnings,
                 anonymousVolumes,
-                NO_VOLUMES);
+                NO_VOLUMES,
+                ListeningPorts.UNKNOWN,
+                HealthResults.NONE,
+                false);
     }
 
     /** Creates a status whose message, error and warnings are known only as text. */
@@ -190,11 +202,16 @@ public record Status(
         return phase.started() && hasError(TaskError.Unhealthy.class);
     }
 
+    /** The {@link #ports}, unless the agent is still waiting for the task to open them, when they show nothing yet. */
+    public ListeningPorts portsSinceReady() {
+        return held || phase.compareTo(Phase.RUNNING) >= 0 ? ports : ListeningPorts.UNKNOWN;
+    }
+
     /** The approximate serialized length. */
     public int characters() {
         return message().length()
                 + error().map(String::length).orElse(0)
-                + activity.failedCheck().map(String::length).orElse(0)
+                + health.failedCheck().map(String::length).orElse(0)
                 + hostPorts.size() * HOST_PORT_LENGTH
                 + warnings().stream().mapToInt(String::length).sum()
                 + Stream.concat(anonymousVolumes.entrySet().stream(), writtenStorage.entrySet().stream())
@@ -203,13 +220,16 @@ public record Status(
                         .sum();
     }
 
-    /** Merges a later report. The report takes precedence, but does not clear the container ID or the start time. */
+    /**
+     * Merges a later report. The report takes precedence, but does not clear the container ID, the start time, the ports
+     * or a passed check. A hold ends only with the starting phase.
+     */
     Status merge(Status report) {
         var since = runningSince.or(() -> report.phase == Phase.RUNNING ? Optional.of(report.at) : report.runningSince);
         return new Status(
                 report.phase,
                 report.at,
-                report.activity.following(activity),
+                report.activity,
                 report.storedError,
                 report.exitCode.or(() -> exitCode),
                 report.container.or(() -> container),
@@ -218,7 +238,10 @@ public record Status(
                 report.processExited,
                 report.typedWarnings,
                 report.anonymousVolumes.isEmpty() ? anonymousVolumes : report.anonymousVolumes,
-                report.writtenStorage.isEmpty() ? writtenStorage : report.writtenStorage);
+                report.writtenStorage.isEmpty() ? writtenStorage : report.writtenStorage,
+                report.ports.isKnown() || !portsSinceReady().isKnown() ? report.ports : ports,
+                HealthResults.of(report.health.failedCheck(), report.health.passed() || health.passed()),
+                report.held || held);
     }
 
     Status withTime(Instant when) {
@@ -235,12 +258,13 @@ public record Status(
         return withPhase(later, when, TaskActivity.untyped(text));
     }
 
-    /** Returns a copy in the same or a later phase, keeping the container details. */
+    /** Returns a copy in the same or a later phase, keeping the container details but not a failed check's output. */
     public Status withPhase(Phase later, Instant when, TaskActivity next) {
         return StatusCopy.of(this)
                 .phase(later)
                 .at(when)
-                .activity(next.following(activity))
+                .activity(next)
+                .health(health.withFailedCheck(Optional.empty()))
                 .processExited(false)
                 .build();
     }
@@ -258,6 +282,27 @@ public record Status(
         return texts.isEmpty()
                 ? List.of()
                 : texts.stream().map(TaskWarning::untyped).toList();
+    }
+
+    /** Returns this report as the leader records it instead, with everything that the agent has observed. */
+    public Status judgedAs(Phase judged, TaskActivity shown, Optional<TaskError> reason) {
+        return StatusCopy.of(this)
+                .phase(judged)
+                .activity(shown)
+                .storedError(reason)
+                .build();
+    }
+
+    public Status withPorts(ListeningPorts observed) {
+        return StatusCopy.of(this).ports(observed).build();
+    }
+
+    public Status withHealth(HealthResults results) {
+        return StatusCopy.of(this).health(results).build();
+    }
+
+    public Status withHold(boolean isHeld) {
+        return StatusCopy.of(this).held(isHeld).build();
     }
 
     public Status withWrittenStorage(SortedMap<String, String> storage) {

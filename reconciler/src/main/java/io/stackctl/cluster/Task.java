@@ -227,24 +227,24 @@ public record Task(
             return Optional.empty();
         }
         var reported = status.merge(report);
-        // An agent repeats its reports with or without types after a restart or an upgrade. That is no change.
-        boolean sameState =
-                reported.untyped().equals(status.withTime(reported.at()).untyped())
-                        && reported.activity().ports().equals(status.activity().ports());
-        if (!sameState) {
+        Status atSameTime = reported.withTime(status.at());
+        // Neither a health check's result nor a port that the agent still awaits is progress, so they keep the time
+        // from
+        // which deadlines count.
+        boolean progressed = !reported.portsSinceReady().equals(status.portsSinceReady())
+                || reported.held() != status.held()
+                || !atSameTime.untyped().equals(status.untyped());
+        if (progressed) {
             return Optional.of(reporting(reported));
         }
-        // A health check's result is not progress, so it keeps the time from which deadlines count.
-        boolean sameChecks =
-                reported.activity().failedCheck().equals(status.activity().failedCheck())
-                        && reported.activity().passedCheck()
-                                == status.activity().passedCheck();
-        return sameChecks ? Optional.empty() : Optional.of(reporting(reported.withTime(status.at())));
+        boolean observedMore =
+                !reported.health().equals(status.health()) || !reported.ports().equals(status.ports());
+        return observedMore ? Optional.of(reporting(atSameTime)) : Optional.empty();
     }
 
     /** Whether the task is known to have a health check: {@code own}, its spec, declares one, or it has passed its image's. */
     public boolean hasHealthCheck(ServiceSpec own) {
-        return own.container().declaresHealthCheck() || status.activity().passedCheck();
+        return own.container().declaresHealthCheck() || status.health().passed();
     }
 
     /** Returns a copy that may start only after the given predecessor has ended. */

@@ -115,7 +115,7 @@ public final class Outages {
         return old.ports().isEmpty()
                 && !mayShareSocket(old.spec())
                 && servingTasks(before, old)
-                        .allMatch(task -> task.status().activity().ports().none());
+                        .allMatch(task -> task.status().ports().none());
     }
 
     private static boolean mayShareSocket(ServiceSpec spec) {

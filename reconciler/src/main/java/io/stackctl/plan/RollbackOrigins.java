@@ -28,7 +28,7 @@ final class RollbackOrigins {
                 .typedError()
                 .map(error -> error instanceof TaskError.Unhealthy ? "unhealthy" : error.summary())
                 .map(TaskError::redactProbeOutput)
-                .or(() -> task.status().activity().failedCheck().map(_ -> "its health check did not pass"))
+                .or(() -> task.status().health().failedCheck().map(_ -> "its health check did not pass"))
                 .or(() -> task.status().exitCode().map(code -> "exit " + code))
                 .or(() -> task.waiting().filter(_ -> task.attempts().early() == 0));
     }

@@ -28,7 +28,7 @@ public record TargetChange(int from, int to) {
 
     /** Whether the task has been seen to listen on the old target, but not on the new one. */
     public boolean mayCutOff(Task task) {
-        List<Integer> open = task.status().activity().ports().open();
+        List<Integer> open = task.status().portsSinceReady().open();
         return task.alive() && task.occupiesSlot() && open.contains(from) && !open.contains(to);
     }
 

@@ -77,7 +77,7 @@ public final class TargetPorts {
         }
         return targets.stream()
                 .flatMap(Optional::stream)
-                .filter(task.status().activity().ports().open()::contains)
+                .filter(task.status().portsSinceReady().open()::contains)
                 .findFirst();
     }
 

@@ -9,6 +9,7 @@ import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.reconcile.DependencyGraph.Dependency;
 import io.stackctl.release.Release;
 import io.stackctl.rollout.PortReadiness;
+import io.stackctl.rollout.PortWarnings;
 import io.stackctl.rollout.ReplacementBudget;
 import io.stackctl.rollout.ReplacementBudget.Updatable;
 import io.stackctl.rollout.RestartRules;
@@ -291,7 +292,7 @@ final class RolloutStep {
                 return;
             }
         }
-        PortReadiness.withWarnings(
+        PortWarnings.withWarnings(
                         draft.state(),
                         service,
                         rolling,

@@ -113,6 +113,7 @@ final class IdealNodes {
                 ? state.spec(task.spec()).ports().stream().map(PortSpec::target).toList()
                 : List.of();
         return Status.of(phase, now, "")
-                .withPhase(phase, now, TaskActivity.routine("").with(new ListeningPorts(open, List.of())));
+                .withPhase(phase, now, TaskActivity.routine(""))
+                .withPorts(new ListeningPorts(open, List.of()));
     }
 }

@@ -144,7 +144,7 @@ final class BlamedTasks {
         return (task.phase().failure() && !IgnoredFailures.isMarked(task))
                 || task.status().unhealthy()
                 || (task.phase() == Phase.STARTING
-                        && task.status().activity().failedCheck().isPresent());
+                        && task.status().health().failedCheck().isPresent());
     }
 
     private Stream<WitnessedTask> of(ServiceState service) {

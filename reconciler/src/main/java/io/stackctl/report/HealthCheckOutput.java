@@ -19,7 +19,7 @@ public final class HealthCheckOutput {
             return Optional.of(line(error.detail()));
         }
         boolean endedByItself = !task.alive() && task.phase() != Phase.SHUTDOWN;
-        return endedByItself ? Optional.empty() : task.status().activity().failedCheck();
+        return endedByItself ? Optional.empty() : task.status().health().failedCheck();
     }
 
     /** Returns a phrase such as {@code health check fails: curl: not found}. */

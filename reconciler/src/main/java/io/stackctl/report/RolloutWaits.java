@@ -11,7 +11,7 @@ import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.ListeningPorts;
 import io.stackctl.cluster.reason.WaitReason;
 import io.stackctl.report.WaitAdvice.Topic;
-import io.stackctl.rollout.PortReadiness;
+import io.stackctl.rollout.PortWaits;
 import io.stackctl.rollout.ProgressDeadline;
 import io.stackctl.rollout.ReplacementBudget;
 import io.stackctl.rollout.SlotHealth;
@@ -272,15 +272,15 @@ public record RolloutWaits(StackStatus status, Optional<StackRevision> revision)
         if (!awaitsTraffic || task.status().error().isPresent()) {
             return Optional.empty();
         }
-        ListeningPorts ports = task.status().activity().ports();
-        Duration limit = PortReadiness.portWait(
+        ListeningPorts ports = task.status().ports();
+        Duration limit = PortWaits.portWait(
                 service.spec(), ports.open().isEmpty() && !ports.closed().isEmpty());
         Optional<Instant> end =
                 task.status().runningSince().map(since -> since.plus(limit)).filter(status.at()::isBefore);
         return service.tasks().stream()
                 .filter(other -> other.serving() instanceof Serving.In
                         && !other.version().equals(task.version()))
-                .flatMap(other -> other.status().activity().ports().reachable().stream())
+                .flatMap(other -> other.status().ports().reachable().stream())
                 .filter(port -> !ports.reachable().contains(port))
                 .findFirst()
                 .flatMap(port -> end.map(time -> label(task) + " is not listening yet as the previous task did on port "

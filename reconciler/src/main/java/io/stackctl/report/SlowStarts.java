@@ -24,9 +24,6 @@ record SlowStarts(StackStatus status, ServiceState service) {
     /** The API version of Docker Engine 25. */
     private static final int[] START_INTERVAL_API = {1, 44};
 
-    /** From this log format on, an agent reports a wait for ports differently from a wait for a health check. */
-    private static final int AWAITED_PORTS_FORMAT = 13;
-
     Stream<WaitAdvice> advice() {
         return Place.all(service.tasks()).stream()
                 .filter(place -> place.newest().alive() && place.newest().occupiesSlot())
@@ -79,7 +76,7 @@ record SlowStarts(StackStatus status, ServiceState service) {
         Optional<Duration> interval = setting(Healthcheck::interval);
         boolean isFrequent = interval.filter(time -> time.compareTo(TaskWaits.MIN_REPORTED_WAIT) <= 0)
                 .isPresent();
-        if (isFrequent || node.isEmpty() || mayAwaitPorts(node.get())) {
+        if (isFrequent || node.isEmpty()) {
             return Optional.empty();
         }
         String first = "the first health check runs only after "
@@ -96,7 +93,7 @@ record SlowStarts(StackStatus status, ServiceState service) {
         }
         boolean checksEarly =
                 oldEngine.isEmpty() && setting(Healthcheck::startPeriod).isPresent();
-        if (checksEarly || task.status().activity().failedCheck().isPresent()) {
+        if (checksEarly || task.status().health().failedCheck().isPresent()) {
             return Optional.empty();
         }
         if (hasStartInterval) {
@@ -109,10 +106,6 @@ record SlowStarts(StackStatus status, ServiceState service) {
                 Topic.HEALTH_CHECK,
                 first + "; shorten healthcheck.interval"
                         + (oldEngine.isEmpty() ? ", or set start_period and start_interval" : ""));
-    }
-
-    private boolean mayAwaitPorts(Node node) {
-        return !TaskDescriptions.hasHealthcheck(service) && node.description().maxLogFormat() < AWAITED_PORTS_FORMAT;
     }
 
     private String describeInterval(Duration interval) {

@@ -44,7 +44,7 @@ public final class TaskFailureCause {
                 || status.hasError(TaskError.Exited.class)
                 || status.hasError(TaskError.StoppedUnhealthy.class)
                 || status.unhealthy()
-                || status.activity().failedCheck().isPresent()
+                || status.health().failedCheck().isPresent()
                 || (status.phase() == Phase.STARTING && status.activity().isProcessStarted());
     }
 

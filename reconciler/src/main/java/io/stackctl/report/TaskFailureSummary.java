@@ -58,7 +58,7 @@ final class TaskFailureSummary {
             boolean ran = TaskFailureCause.hasStarted(task) || task.phase() == Phase.ORPHANED;
             return (ran ? "ended" : "could not start") + place + detail(TaskDescriptions.cause(task));
         }
-        if (task.status().activity().failedCheck().isPresent()) {
+        if (task.status().health().failedCheck().isPresent()) {
             return "has not passed its health check" + place;
         }
         return UnreadyTasks.event(task, service, place, status.nodes(), status.at(), recorded);
@@ -75,7 +75,7 @@ final class TaskFailureSummary {
                 .filter(error -> error instanceof TaskError.Unhealthy || error instanceof TaskError.StoppedUnhealthy)
                 .map(TaskError::detail)
                 .or(() -> task.status()
-                        .activity()
+                        .health()
                         .failedCheck()
                         .filter(_ -> !task.phase().failure()))
                 .stream()

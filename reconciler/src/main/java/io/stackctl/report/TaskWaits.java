@@ -4,7 +4,6 @@ import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Task;
-import io.stackctl.rollout.PortReadiness;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -57,7 +56,7 @@ public final class TaskWaits {
         if (awaitsHealthCheck(task)) {
             return Optional.of("its container runs, but is not ready yet");
         }
-        if (PortReadiness.isHeld(task)) {
+        if (task.status().held()) {
             return Optional.of("its container runs, but is not listening on its ports yet");
         }
         if (awaitsPermission(task)) {
@@ -75,7 +74,7 @@ public final class TaskWaits {
     static boolean awaitsHealthCheck(Task task) {
         return task.phase() == Phase.STARTING
                 && task.status().activity().isProcessStarted()
-                && !PortReadiness.isHeld(task);
+                && !task.status().held();
     }
 
     private static boolean isUnexplained(Task task, Instant now) {

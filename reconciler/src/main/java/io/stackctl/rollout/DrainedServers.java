@@ -27,14 +27,14 @@ public final class DrainedServers {
         boolean healthy = task.hasHealthCheck(spec)
                 && task.phase() == Phase.RUNNING
                 && !task.status().unhealthy();
-        boolean listens = task.status().activity().ports().listensOnChosenPort();
+        boolean listens = task.status().portsSinceReady().listensOnChosenPort();
         return task.alive() && !task.status().processExited() && (listens || healthy);
     }
 
     /** Whether the task, which may have ended, has listened or been healthy. {@code spec} is the task's own. */
     public static boolean hasServed(ServiceSpec spec, Task task) {
-        return task.status().activity().passedCheck()
+        return task.status().health().passed()
                 || (task.hasHealthCheck(spec) && task.status().runningSince().isPresent())
-                || task.status().activity().ports().listensOnChosenPort();
+                || task.status().portsSinceReady().listensOnChosenPort();
     }
 }

@@ -43,13 +43,13 @@ final class OwnerPorts {
 
     /** Only the owner's tasks can tell a high port from one that the kernel has assigned. */
     private static boolean wasSteady(ClusterState state, Service owner, Task previous, int port) {
-        ListeningPorts before = previous.status().activity().ports();
+        ListeningPorts before = previous.status().ports();
         if (!before.reachable().contains(port) || (before.open().contains(port) && !before.servesSteadily(port))) {
             return false;
         }
         return state.tasks()
                 .of(owner.id())
                 .values()
-                .anyMatch(task -> task.status().activity().ports().servesSteadily(port));
+                .anyMatch(task -> task.status().portsSinceReady().servesSteadily(port));
     }
 }

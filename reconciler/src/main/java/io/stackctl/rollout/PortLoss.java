@@ -30,7 +30,7 @@ record PortLoss(int port, boolean published, Optional<String> address, boolean c
     /** Compares a task with the ports of its replacement. Published ports come first. */
     static List<PortLoss> between(ClusterState state, Service service, Task previous, ListeningPorts now) {
         ServiceSpec spec = state.specs().get(service.spec()).orElse(null);
-        ListeningPorts before = previous.status().activity().ports();
+        ListeningPorts before = previous.status().ports();
         if (spec == null || !SlotHealth.isLongRunning(spec) || !before.isKnown()) {
             return List.of();
         }
@@ -63,7 +63,7 @@ record PortLoss(int port, boolean published, Optional<String> address, boolean c
 
     /** The ports that remain reachable, but no longer on every network. The lost network may have had no client. */
     static Stream<PortLoss> onSomeNetwork(Task previous, Task task) {
-        ListeningPorts now = task.status().activity().ports();
+        ListeningPorts now = task.status().ports();
         return now.reachable().stream()
                 .filter(port -> task.addresses().stream()
                         .anyMatch(own -> !now.accepts(port, own.address()) && accepts(previous, port, own.network())))
@@ -71,7 +71,7 @@ record PortLoss(int port, boolean published, Optional<String> address, boolean c
     }
 
     private static boolean accepts(Task task, int port, NetworkId network) {
-        ListeningPorts ports = task.status().activity().ports();
+        ListeningPorts ports = task.status().ports();
         return ports.reachable().contains(port)
                 && (ports.bindingsOf(port).isEmpty()
                         || task.addresses().stream()

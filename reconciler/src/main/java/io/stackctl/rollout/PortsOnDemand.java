@@ -15,7 +15,7 @@ final class PortsOnDemand {
 
     /** A node that still waits reports the task as starting, together with its ports. */
     static Status resolve(ClusterState state, Task task, Status report) {
-        ListeningPorts ports = report.activity().ports();
+        ListeningPorts ports = report.ports();
         if (report.phase() != Phase.STARTING || ports.closed().isEmpty()) {
             return report;
         }
@@ -24,15 +24,12 @@ final class PortsOnDemand {
                 .values()
                 .filter(other -> other.creationOrder().compareTo(task.creationOrder()) < 0
                         && other.status().runningSince().isPresent())
-                .map(other -> other.status().activity().ports())
+                .map(other -> other.status().ports())
                 .toList();
-        if (ports.closed().stream().allMatch(port -> opensOnDemand(port, earlier))) {
-            return PortReadiness.rewritten(
-                    report, Phase.RUNNING, TaskActivity.routine("started").with(ports), Optional.empty());
+        if (!ports.closed().stream().allMatch(port -> opensOnDemand(port, earlier))) {
+            return report;
         }
-        // Stored ports would mark the task as one that the leader holds.
-        return PortReadiness.rewritten(
-                report, Phase.STARTING, report.activity().with(ListeningPorts.UNKNOWN), report.storedError());
+        return report.judgedAs(Phase.RUNNING, TaskActivity.routine("started"), Optional.empty());
     }
 
     private static boolean opensOnDemand(int port, List<ListeningPorts> earlier) {

@@ -109,7 +109,7 @@ public record TargetWait(TargetChange change, Instant end, Outcome outcome) {
         Optional<Instant> end = sidecar.starts()
                 .filter(since -> isUnchecked && !since.isBefore(rolling.startedAt()))
                 .max(Comparator.naturalOrder())
-                .map(since -> since.plus(PortReadiness.portWait(sidecar.spec(), false)));
+                .map(since -> since.plus(PortWaits.portWait(sidecar.spec(), false)));
         return owner.changes().stream()
                 .filter(change -> owner.tasks().stream()
                         .anyMatch(task -> task.alive() && task.occupiesSlot() && isClosed(task, change)))
@@ -118,7 +118,7 @@ public record TargetWait(TargetChange change, Instant end, Outcome outcome) {
     }
 
     private static boolean isClosed(Task task, TargetChange change) {
-        return task.status().activity().ports().closed().contains(change.to());
+        return task.status().portsSinceReady().closed().contains(change.to());
     }
 
     private static boolean isReplacedSince(Member sidecar, Instant editedAt) {

@@ -42,8 +42,8 @@ class PortLossTest {
                 .newest()
                 .addressed(List.of(address("a", "10.0.0." + host), address("b", "10.0.1." + host)));
         return task.reporting(task.status()
-                .withPhase(
-                        Phase.RUNNING, Histories.NOW, TaskActivity.routine("").with(ports)));
+                .withPhase(Phase.RUNNING, Histories.NOW, TaskActivity.routine(""))
+                .withPorts(ports));
     }
 
     private static TaskAddress address(String network, String address) {

@@ -19,6 +19,7 @@ import io.stackctl.cluster.Status;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskId;
 import io.stackctl.cluster.TaskKey;
+import io.stackctl.cluster.reason.HealthResults;
 import io.stackctl.cluster.reason.RevisionOrigin;
 import io.stackctl.cluster.reason.TaskActivity;
 import io.stackctl.report.ServiceState;
@@ -290,6 +291,7 @@ public final class Samples {
 
     /** Builds a task. Defaults: desired state running, version 1, created by the deploy at revision 100. */
     public static final class TaskBuilder {
+        private HealthResults health = HealthResults.NONE;
         private TaskActivity activity = TaskActivity.untyped("");
         private final Slot slot;
         private Phase phase;
@@ -342,7 +344,8 @@ public final class Samples {
         }
 
         public TaskBuilder failedCheck(String output) {
-            activity = TaskActivity.PROCESS_STARTED.withFailedCheck(Optional.of(output));
+            activity = TaskActivity.PROCESS_STARTED;
+            health = HealthResults.of(Optional.of(output), false);
             return this;
         }
 
@@ -407,6 +410,7 @@ public final class Samples {
                     desired,
                     new Status(phase, at, "", error, exitCode, Optional.of("container"), runningSince, List.of())
                             .withPhase(phase, at, activity)
+                            .withHealth(health)
                             .warning(warnings),
                     serving,
                     new Birth(new Revision(born), 0),

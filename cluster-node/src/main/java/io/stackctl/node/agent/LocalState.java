@@ -118,7 +118,9 @@ public final class LocalState {
         }
         for (var report : saved.getReportsList()) {
             if (report.hasStatus()) {
-                statuses.put(key(report), StatusCodec.fromMessage(report.getStatus()));
+                // Only the leader holds tasks, although the encoding can imply a hold.
+                statuses.put(
+                        key(report), StatusCodec.fromMessage(report.getStatus()).withHold(false));
             } else {
                 statuses.remove(key(report));
             }

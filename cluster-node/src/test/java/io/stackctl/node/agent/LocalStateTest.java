@@ -10,6 +10,7 @@ import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Status;
 import io.stackctl.cluster.TaskKey;
+import io.stackctl.cluster.reason.HealthResults;
 import io.stackctl.cluster.reason.ListeningPorts;
 import io.stackctl.cluster.reason.TaskActivity;
 import io.stackctl.fixtures.LargeCluster;
@@ -99,9 +100,9 @@ class LocalStateTest {
                     new ListeningPorts(List.of(port), List.of(), List.of(), List.of(port), List.of(), List.of(), false);
             Status status = Status.of(Phase.STARTING, Instant.EPOCH, "starting")
                     .withPhase(
-                            Phase.RUNNING,
-                            Instant.EPOCH,
-                            TaskActivity.routine("started").with(ports).withPassedCheck());
+                            port == 80 ? Phase.STARTING : Phase.RUNNING, Instant.EPOCH, TaskActivity.routine("started"))
+                    .withPorts(ports)
+                    .withHealth(HealthResults.PASSED);
 
             disk.write(nodeState, Map.of(key, status));
 

@@ -85,6 +85,8 @@ public enum Feature {
     HAZARDS(14),
     /** Older managers let only an admin delete a volume. */
     DELETE_VOLUMES_PERMISSION(14),
+    /** The hold on a task is stored apart from its ports, so the ports of any starting task can be stored. */
+    TASK_HOLDS(14),
     /** A stack records how many revisions it keeps. */
     HISTORY_LIMIT(14);
 

@@ -3,6 +3,7 @@ package io.stackctl.wire;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Status;
 import io.stackctl.cluster.reason.ForeignWriter;
+import io.stackctl.cluster.reason.HealthResults;
 import io.stackctl.cluster.reason.ListeningPorts;
 import io.stackctl.cluster.reason.TaskActivity;
 import io.stackctl.cluster.reason.TaskWarning;
@@ -28,16 +29,15 @@ public final class StatusCodec {
                 .setPhase(PHASE.toMessage(status.phase()))
                 .setAt(Scalars.toMessage(status.at()))
                 .setMessage(status.message())
-                .addAllOpenPorts(status.activity().ports().open())
-                .addAllClosedPorts(status.activity().ports().closed())
-                .addAllUnreachablePorts(status.activity().ports().unreachable())
-                .addAllIncidentalPorts(status.activity().ports().incidental())
-                .setNoListeners(status.activity().ports().none())
-                .addAllUdpPorts(status.activity().ports().udp())
-                .setPassedCheck(status.activity().passedCheck())
+                .addAllOpenPorts(status.ports().open())
+                .addAllClosedPorts(status.ports().closed())
+                .addAllUnreachablePorts(status.ports().unreachable())
+                .addAllIncidentalPorts(status.ports().incidental())
+                .setNoListeners(status.ports().none())
+                .addAllUdpPorts(status.ports().udp())
+                .setPassedCheck(status.health().passed())
                 .setActivity(ACTIVITY.toMessage(status.activity().kind()));
-        status.activity()
-                .ports()
+        status.ports()
                 .bindings()
                 .forEach(binding -> message.addListenerBindingsBuilder()
                         .setPort(binding.port())
@@ -59,7 +59,10 @@ public final class StatusCodec {
                         .setVolume(writer.volume()));
             }
         }
-        status.activity().failedCheck().ifPresent(message::setFailedCheck);
+        status.health().failedCheck().ifPresent(message::setFailedCheck);
+        if (status.held() != impliesHold(status.phase(), status.ports())) {
+            message.setHeld(status.held());
+        }
         status.exitCode().ifPresent(message::setExitCode);
         status.container().ifPresent(message::setContainer);
         status.runningSince().map(Scalars::toMessage).ifPresent(message::setRunningSince);
@@ -97,15 +100,12 @@ public final class StatusCodec {
     }
 
     static Status read(StatusMessage message) throws DecodeException {
+        Phase phase = PHASE.fromMessage(message.getPhase());
+        ListeningPorts ports = ports(message);
         return new Status(
-                PHASE.fromMessage(message.getPhase()),
+                phase,
                 Scalars.fromMessage(message.getAt()),
-                new TaskActivity(
-                        ACTIVITY.fromMessage(message.getActivity()),
-                        message.getMessage(),
-                        ports(message),
-                        Decoding.when(message.hasFailedCheck(), message.getFailedCheck()),
-                        message.getPassedCheck()),
+                new TaskActivity(ACTIVITY.fromMessage(message.getActivity()), message.getMessage()),
                 Decoding.when(message.hasError(), message, TaskReasonCodec::readError),
                 Decoding.when(message.hasExitCode(), message.getExitCode()),
                 Decoding.when(message.hasContainer(), message.getContainer()),
@@ -114,7 +114,16 @@ public final class StatusCodec {
                 message.getHalted(),
                 warnings(message),
                 Pairs.fromMessages(message.getAnonymousVolumesList()),
-                Pairs.fromMessages(message.getWrittenStorageList()));
+                Pairs.fromMessages(message.getWrittenStorageList()),
+                ports,
+                HealthResults.of(
+                        Decoding.when(message.hasFailedCheck(), message.getFailedCheck()), message.getPassedCheck()),
+                message.hasHeld() ? message.getHeld() : impliesHold(phase, ports));
+    }
+
+    /** This is the only way in which formats before 14 express a hold. */
+    private static boolean impliesHold(Phase phase, ListeningPorts ports) {
+        return phase == Phase.STARTING && ports.isKnown();
     }
 
     private static ListeningPorts ports(StatusMessage message) {

@@ -38,7 +38,13 @@ public final class Leader {
     /** The most ticks allowed at one instant. More means that the reconciler does not converge. */
     private static final int TICKS = 40;
 
-    private record Report(NodeId node, TaskKey task, Phase phase, TaskActivity activity, Optional<String> error) {}
+    private record Report(
+            NodeId node,
+            TaskKey task,
+            Phase phase,
+            TaskActivity activity,
+            ListeningPorts ports,
+            Optional<String> error) {}
 
     /** Whether invariants see each change of a task. */
     boolean traced = true;
@@ -86,12 +92,12 @@ public final class Leader {
     }
 
     public void report(NodeId node, TaskKey task, Phase phase, String message, Optional<String> error) {
-        receive(new Report(node, task, phase, TaskActivity.untyped(message), error));
+        receive(new Report(node, task, phase, TaskActivity.untyped(message), ListeningPorts.UNKNOWN, error));
     }
 
     void report(NodeId node, TaskKey task, Phase phase, ListeningPorts ports, Optional<String> error) {
         var activity = TaskActivity.untyped(phase.name().toLowerCase(Locale.ROOT));
-        receive(new Report(node, task, phase, activity.with(ports), error));
+        receive(new Report(node, task, phase, activity, ports, error));
     }
 
     private void receive(Report report) {
@@ -237,7 +243,8 @@ public final class Leader {
                         Optional.empty(),
                         Optional.empty(),
                         List.of())
-                .withPhase(report.phase(), world.now, report.activity());
+                .withPhase(report.phase(), world.now, report.activity())
+                .withPorts(report.ports());
         return draft.tasks()
                 .get(report.task())
                 .filter(task -> task.node().equals(Optional.of(report.node())))

@@ -101,10 +101,10 @@ public final class RunsOnce implements Invariant {
     }
 
     private static boolean listensOrIsChecked(ServiceSpec spec, Task task) {
-        var activity = task.status().activity();
+
         return spec.container().healthcheck().isPresent()
-                || activity.passedCheck()
-                || activity.ports().listensOnChosenPort();
+                || task.status().health().passed()
+                || task.status().ports().listensOnChosenPort();
     }
 
     private static boolean hasStandby(World world, Task task) {

@@ -8,6 +8,7 @@ import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Task;
+import io.stackctl.cluster.reason.HealthResults;
 import io.stackctl.cluster.reason.ListeningPorts;
 import io.stackctl.cluster.reason.TaskActivity;
 import io.stackctl.fixtures.SpecBuilder;
@@ -66,7 +67,7 @@ class DrainedServerTest {
 
     @Test
     void aTaskThatPassesTheCheckOfItsImageMoves() {
-        Task first = reporting(server(), RUNNING.withPassedCheck());
+        Task first = reporting(server(), ListeningPorts.UNKNOWN, HealthResults.PASSED);
 
         drain(first);
 
@@ -76,7 +77,7 @@ class DrainedServerTest {
     @Test
     void aTaskThatListensOnlyOnUdpMoves() {
         var ports = new ListeningPorts(List.of(), List.of(), List.of(), List.of(), List.of(8125), List.of(), false);
-        Task first = reporting(server(), RUNNING.with(ports));
+        Task first = reporting(server(), ports);
 
         drain(first);
 
@@ -103,9 +104,8 @@ class DrainedServerTest {
 
     @Test
     void anAwaitedMigrationDoesNotRunTwiceThoughItPassesTheCheckOfItsImage() {
-        Task first = reporting(
-                ProjectLifecycle.withLifecycleLabel(server(), true),
-                onLoopback(9229).withPassedCheck());
+        Task first =
+                reporting(ProjectLifecycle.withLifecycleLabel(server(), true), onLoopback(9229), HealthResults.PASSED);
 
         drain(first);
 
@@ -262,18 +262,23 @@ class DrainedServerTest {
     }
 
     private Task listening(ServiceSpec spec) {
-        return reporting(spec, RUNNING.with(new ListeningPorts(List.of(80), List.of())));
+        return reporting(spec, new ListeningPorts(List.of(80), List.of()));
     }
 
-    private static TaskActivity onLoopback(int port) {
-        return RUNNING.with(
-                new ListeningPorts(List.of(), List.of(), List.of(port), List.of(), List.of(), List.of(), false));
+    private static ListeningPorts onLoopback(int port) {
+        return new ListeningPorts(List.of(), List.of(), List.of(port), List.of(), List.of(), List.of(), false);
     }
 
-    private Task reporting(ServiceSpec spec, TaskActivity activity) {
+    private Task reporting(ServiceSpec spec, ListeningPorts ports) {
+        return reporting(spec, ports, HealthResults.NONE);
+    }
+
+    private Task reporting(ServiceSpec spec, ListeningPorts ports, HealthResults health) {
         Task task = running(spec);
-        world.leader.request(
-                new Change.PutTask(task.reporting(task.status().withPhase(Phase.RUNNING, world.now, activity))));
+        world.leader.request(new Change.PutTask(task.reporting(task.status()
+                .withPhase(Phase.RUNNING, world.now, RUNNING)
+                .withPorts(ports)
+                .withHealth(health))));
         world.settle(Duration.ofSeconds(1));
         return task;
     }

@@ -112,8 +112,7 @@ class OutagesTest {
         for (Service deployed : state.services()) {
             for (Task task : state.tasks().of(deployed.id())) {
                 Status status = task.status();
-                state = state.with(new Change.PutTask(task.reporting(status.withPhase(
-                        status.phase(), status.at(), status.activity().with(ports)))));
+                state = state.with(new Change.PutTask(task.reporting(status.withPorts(ports))));
             }
         }
         return rehearse(

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.Desired;
+import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
@@ -12,12 +13,14 @@ import io.stackctl.cluster.Status;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskKey;
 import io.stackctl.cluster.copy.StatusCopy;
+import io.stackctl.cluster.format.Feature;
 import io.stackctl.cluster.reason.TaskError;
 import io.stackctl.fixtures.SpecBuilder;
 import io.stackctl.node.control.request.NetworkRequests;
 import io.stackctl.plan.Consent;
-import io.stackctl.rollout.PortReadiness;
+import io.stackctl.simulation.engine.Agent;
 import io.stackctl.simulation.engine.Coverage;
+import io.stackctl.simulation.engine.FaultInjector;
 import io.stackctl.simulation.engine.Images;
 import io.stackctl.simulation.engine.World;
 import io.stackctl.simulation.invariant.DesiredStateConsistent;
@@ -37,8 +40,12 @@ import io.stackctl.spec.copy.ServiceSpecCopy;
 import io.stackctl.view.Frontend;
 import io.stackctl.view.Pictures;
 import io.stackctl.view.ViewGuard;
+import io.stackctl.wire.DecodeException;
+import io.stackctl.wire.FieldFormats;
+import io.stackctl.wire.TaskCodec;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -192,7 +199,7 @@ class TargetPortsTest {
         assertThat(apply("listens-on:loopback80")).isInstanceOf(Progress.RolledBack.class);
         assertThat(world.tasks().stream().filter(task -> task.serving() instanceof Serving.In))
                 .hasSize(count)
-                .allMatch(task -> task.status().activity().ports().open().contains(80));
+                .allMatch(task -> task.status().ports().open().contains(80));
     }
 
     @ParameterizedTest
@@ -263,6 +270,62 @@ class TargetPortsTest {
         assertRolledBackTo(tasks);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {13, 14})
+    void aHoldOutlastsReconnectsRestartsAndLeaderChanges(int format) throws DecodeException {
+        useFormat(format);
+        Task held = holdAReplacement();
+        List<TaskKey> tasks = serving();
+        NodeId node = held.node().orElseThrow();
+        Agent agent = Objects.requireNonNull(world.agents.get(node));
+        List<Runnable> faults = List.of(
+                () -> {
+                    agent.cut();
+                    world.after(Duration.ofSeconds(1), () -> agent.reconnect(false));
+                },
+                () -> FaultInjector.ofFaults(world, world.now).stopDaemon(node, Duration.ofSeconds(2)),
+                world.leader::change);
+
+        for (Runnable fault : faults) {
+            fault.run();
+            world.settle(Duration.ofSeconds(5));
+            world.leader.report(node, held.key(), Phase.STARTING);
+            world.leader.report(node, held.key(), Phase.RUNNING);
+            world.settle(Duration.ofSeconds(5));
+
+            Task stored = storedIn(format, world.state.tasks().get(held.key()).orElseThrow());
+            assertThat(stored.status().held()).isTrue();
+        }
+        assertRolledBackTo(tasks);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {13, 14})
+    void aTaskWhoseAgentAwaitsItsPortIsNotHeld(int format) throws DecodeException {
+        useFormat(format);
+        begin(NEW, tcp(8080, 80));
+        world.settle(Duration.ofSeconds(10));
+
+        Task task = storedIn(format, world.tasks().getFirst());
+
+        assertThat(task.phase()).isEqualTo(Phase.STARTING);
+        assertThat(task.status().held()).isFalse();
+        assertThat(task.status().ports().closed())
+                .isEqualTo(Feature.TASK_HOLDS.existsIn(format) ? List.of(80) : List.of());
+    }
+
+    private void useFormat(int format) {
+        world.leader.request(new Change.PutSettings(world.state.settings().withFormat(format)));
+        world.settle(Duration.ofSeconds(1));
+    }
+
+    /** Returns the task as another manager reads it, after checking that the format can hold it. */
+    private static Task storedIn(int format, Task task) throws DecodeException {
+        var message = TaskCodec.toMessage(task);
+        assertThat(FieldFormats.newerField(message, format)).isEmpty();
+        return TaskCodec.fromMessage(message);
+    }
+
     /** The replacement is healthy, but has moved its listener away from the published port. */
     private Task holdAReplacement() {
         healthTest = Optional.of(PASSING_TEST);
@@ -270,7 +333,10 @@ class TargetPortsTest {
         apply(OLD, tcp(8080, 80));
         begin(NEW, tcp(8080, 80));
         world.settle(Duration.ofSeconds(15));
-        return world.tasks().stream().filter(PortReadiness::isHeld).findFirst().orElseThrow();
+        return world.tasks().stream()
+                .filter(task -> task.status().held())
+                .findFirst()
+                .orElseThrow();
     }
 
     private void assertRolledBackTo(List<TaskKey> tasks) {

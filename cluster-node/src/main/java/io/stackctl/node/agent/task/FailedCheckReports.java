@@ -22,7 +22,7 @@ final class FailedCheckReports {
     Optional<Duration> observe(Optional<String> failedProbe, Duration now) {
         Optional<String> output = failedProbe.map(HealthCheckOutput::line);
         boolean isNew =
-                output.isPresent() && !output.equals(tracker.status().activity().failedCheck());
+                output.isPresent() && !output.equals(tracker.status().health().failedCheck());
         if (isNew && hasReportsLeft() && now.compareTo(nextReport) >= 0) {
             tracker.setFailedCheck(output);
             reports++;

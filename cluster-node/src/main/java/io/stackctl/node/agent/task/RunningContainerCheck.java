@@ -2,6 +2,7 @@ package io.stackctl.node.agent.task;
 
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Status;
+import io.stackctl.cluster.reason.HealthResults;
 import io.stackctl.cluster.reason.ListeningPorts;
 import io.stackctl.cluster.reason.TaskActivity;
 import io.stackctl.cluster.reason.TaskError;
@@ -163,7 +164,7 @@ final class RunningContainerCheck {
             // The engine failure is cleared after this step. The error from before it may still apply.
             return NextStep.NOW;
         }
-        ListeningPorts known = tracker.status().activity().ports();
+        ListeningPorts known = tracker.status().ports();
         if (!isStarting()
                 && tracker.status().error().isEmpty()
                 && known.hasFixedPort()
@@ -198,9 +199,9 @@ final class RunningContainerCheck {
     /** The leader ends the wait if it knows that the ports open only on demand. */
     private void reportAwaitedPorts(ListeningPorts ports) {
         Status status = tracker.status();
-        TaskActivity activity = TaskActivity.PROCESS_STARTED.with(ports);
-        if (!activity.equals(status.activity())) {
-            tracker.setStatus(Statuses.withMessage(status, now(), activity, status.storedError()));
+        if (!ports.equals(status.ports()) || !status.activity().equals(TaskActivity.PROCESS_STARTED)) {
+            tracker.setStatus(Statuses.withMessage(status, now(), TaskActivity.PROCESS_STARTED, status.storedError())
+                    .withPorts(ports));
         }
     }
 
@@ -220,10 +221,11 @@ final class RunningContainerCheck {
 
     private void markRunning(ContainerState container, ListeningPorts ports, boolean healthy) {
         Status status = isStarting() ? Statuses.running(statusWith(container), now()) : tracker.status();
-        TaskActivity observed = status.activity().with(ports);
-        TaskActivity activity = healthy ? observed.withPassedCheck() : observed;
-        if (isStarting() || !activity.equals(status.activity())) {
-            tracker.setStatus(Statuses.withMessage(status, now(), activity, status.storedError()));
+        HealthResults health = healthy ? HealthResults.PASSED : status.health();
+        if (isStarting() || !ports.equals(status.ports()) || !health.equals(status.health())) {
+            tracker.setStatus(Statuses.withMessage(status, now(), status.activity(), status.storedError())
+                    .withPorts(ports)
+                    .withHealth(health));
         }
     }
 

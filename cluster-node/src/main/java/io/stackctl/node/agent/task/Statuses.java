@@ -6,6 +6,7 @@ import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Limits;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Status;
+import io.stackctl.cluster.reason.HealthResults;
 import io.stackctl.cluster.reason.TaskActivity;
 import io.stackctl.cluster.reason.TaskError;
 import io.stackctl.node.docker.ContainerState;
@@ -21,18 +22,20 @@ public final class Statuses {
 
     /** Adds the container's ID and host ports to a status. */
     static Status withContainer(Status before, ContainerState container) {
-        return new Status(
-                before.phase(),
-                before.at(),
-                before.activity(),
-                before.storedError(),
-                before.exitCode(),
-                Optional.of(container.container()),
-                before.runningSince(),
-                container.hostPorts().isEmpty() ? before.hostPorts() : container.hostPorts(),
-                false,
-                before.typedWarnings(),
-                container.anonymousVolumes());
+        return observedAs(
+                before,
+                new Status(
+                        before.phase(),
+                        before.at(),
+                        before.activity(),
+                        before.storedError(),
+                        before.exitCode(),
+                        Optional.of(container.container()),
+                        before.runningSince(),
+                        container.hostPorts().isEmpty() ? before.hostPorts() : container.hostPorts(),
+                        false,
+                        before.typedWarnings(),
+                        container.anonymousVolumes()));
     }
 
     /**
@@ -138,8 +141,9 @@ public final class Statuses {
     /** The agent stopped the task at the managers' request. */
     static Status shutdown(Status before, Optional<Integer> exitCode, Instant at) {
         // The output explains why a task that never became healthy was given up.
-        var activity = routine("shutdown").withFailedCheck(before.activity().failedCheck());
-        return ended(before, Phase.SHUTDOWN, at, activity, Optional.empty(), exitCode);
+        var health = HealthResults.NONE.withFailedCheck(before.health().failedCheck());
+        return ended(before, Phase.SHUTDOWN, at, routine("shutdown"), Optional.empty(), exitCode)
+                .withHealth(health);
     }
 
     /** The container cannot be stopped, and no longer blocks a replacement task. */
@@ -160,7 +164,7 @@ public final class Statuses {
 
     private static Status failed(Status before, Instant at, TaskError error, Optional<Integer> exitCode) {
         var phase = before.phase().compareTo(Phase.STARTING) < 0 ? Phase.REJECTED : Phase.FAILED;
-        return ended(before, phase, at, before.activity(), Optional.of(error), exitCode);
+        return observedAs(before, ended(before, phase, at, before.activity(), Optional.of(error), exitCode));
     }
 
     /** The task is temporarily blocked. It keeps its phase and shows the reason. */
@@ -169,12 +173,8 @@ public final class Statuses {
         // The new error replaces the one that marks the task as unhealthy, so set the halted flag to keep the task out
         // of the load balancers.
         boolean halted = before.processExited() || (before.phase() == Phase.RUNNING && before.unhealthy());
-        return waiting(
-                before,
-                at,
-                TaskActivity.waiting(error.text()).following(before.activity()),
-                Optional.of(error),
-                halted);
+        return waiting(before, at, TaskActivity.waiting(error.text()), Optional.of(error), halted)
+                .withHealth(before.health().withFailedCheck(Optional.empty()));
     }
 
     /**
@@ -187,18 +187,25 @@ public final class Statuses {
 
     private static Status waiting(
             Status before, Instant at, TaskActivity activity, Optional<TaskError> error, boolean halted) {
-        return new Status(
-                before.phase(),
-                at,
-                activity,
-                error,
-                before.exitCode(),
-                before.container(),
-                before.runningSince(),
-                before.hostPorts(),
-                halted,
-                before.typedWarnings(),
-                before.anonymousVolumes());
+        return observedAs(
+                before,
+                new Status(
+                        before.phase(),
+                        at,
+                        activity,
+                        error,
+                        before.exitCode(),
+                        before.container(),
+                        before.runningSince(),
+                        before.hostPorts(),
+                        halted,
+                        before.typedWarnings(),
+                        before.anonymousVolumes()));
+    }
+
+    /** Returns {@code next} with the ports and health results of {@code before}. */
+    private static Status observedAs(Status before, Status next) {
+        return next.withPorts(before.ports()).withHealth(before.health());
     }
 
     private static Status ended(

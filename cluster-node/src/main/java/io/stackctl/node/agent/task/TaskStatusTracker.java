@@ -55,8 +55,8 @@ final class TaskStatusTracker {
     }
 
     void setFailedCheck(Optional<String> output) {
-        setStatus(status.withPhase(
-                status.phase(), clock.instant(), status.activity().withFailedCheck(output)));
+        setStatus(status.withPhase(status.phase(), clock.instant(), status.activity())
+                .withHealth(status.health().withFailedCheck(output)));
     }
 
     /** Sets or clears the error without changing the message. */
@@ -112,10 +112,11 @@ final class TaskStatusTracker {
         if (earlier.isPresent() && !status.phase().terminal()) {
             boolean showsFailure = lastFailure.filter(this::stillShows).isPresent();
             setStatus(Statuses.withMessage(
-                    status,
-                    clock.instant(),
-                    showsFailure ? earlier.get().activity() : status.activity(),
-                    showsFailure ? earlier.get().storedError() : Optional.empty()));
+                            status,
+                            clock.instant(),
+                            showsFailure ? earlier.get().activity() : status.activity(),
+                            showsFailure ? earlier.get().storedError() : Optional.empty())
+                    .withHealth(showsFailure ? earlier.get().health() : status.health()));
         }
     }
 

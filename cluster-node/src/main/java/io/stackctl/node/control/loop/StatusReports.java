@@ -47,12 +47,7 @@ public final class StatusReports {
         return new Status(
                 reported.phase(),
                 now,
-                new TaskActivity(
-                        reported.activity().kind(),
-                        truncate(reported.message()),
-                        reported.activity().ports(),
-                        reported.activity().failedCheck().map(HealthCheckOutput::line),
-                        reported.activity().passedCheck()),
+                new TaskActivity(reported.activity().kind(), truncate(reported.message())),
                 reported.storedError().map(StatusReports::truncate),
                 reported.exitCode(),
                 reported.container().filter(id -> id.length() <= Limits.CONTAINER_ID_LENGTH),
@@ -63,7 +58,11 @@ public final class StatusReports {
                 limited(reported.anonymousVolumes()),
                 Feature.WRITTEN_STORAGE.existsIn(state.settings().format())
                         ? limited(reported.writtenStorage())
-                        : Immutable.emptyMap());
+                        : Immutable.emptyMap(),
+                reported.ports(),
+                reported.health()
+                        .withFailedCheck(reported.health().failedCheck().map(HealthCheckOutput::line)),
+                /* held= */ false);
     }
 
     private static SortedMap<String, String> limited(SortedMap<String, String> reported) {

@@ -23,7 +23,7 @@ class FailedCheckReportsTest {
             reports.observe(Optional.of(outputAt.apply(second)), Duration.ofSeconds(second));
         }
         return reported.stream()
-                .map(status -> status.activity().failedCheck().orElseThrow())
+                .map(status -> status.health().failedCheck().orElseThrow())
                 .toList();
     }
 
@@ -53,7 +53,7 @@ class FailedCheckReportsTest {
         reports.observe(Optional.of("refused"), Duration.ZERO);
 
         assertThat(Statuses.shutdown(reported.getLast(), Optional.of(0), Instant.EPOCH)
-                        .activity()
+                        .health()
                         .failedCheck())
                 .contains("refused");
     }

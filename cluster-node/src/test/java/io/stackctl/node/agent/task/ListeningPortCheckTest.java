@@ -106,13 +106,12 @@ class ListeningPortCheckTest {
                 .with(publishing(Protocol.TCP)
                         .port(new PortSpec(
                                 443, Optional.of(443), Protocol.TCP, PublishMode.INGRESS, Optional.empty()))));
-        assertThat(bench.await("t1", Phase.RUNNING).activity().ports())
-                .isEqualTo(new ListeningPorts(List.of(80), List.of(443)));
+        assertThat(bench.await("t1", Phase.RUNNING).ports()).isEqualTo(new ListeningPorts(List.of(80), List.of(443)));
         bench.openPorts = Optional.of(new OpenPorts(Set.of(80, 443), Set.of()));
         Await.until(
                 "both ports are reported",
                 WorkerFixture.LIMIT,
-                () -> bench.status("t1").orElseThrow().activity().ports().open().size() == 2);
+                () -> bench.status("t1").orElseThrow().ports().open().size() == 2);
     }
 
     @Test
@@ -189,7 +188,7 @@ class ListeningPortCheckTest {
     void aTaskWhoseProcessIsNeverVisibleRunsWithUnknownPorts() {
         bench.openPorts = Optional.empty();
         bench.follow(nodeState(1).with(publishing(Protocol.TCP)));
-        assertThat(bench.await("t1", Phase.RUNNING).activity().ports()).isEqualTo(ListeningPorts.UNKNOWN);
+        assertThat(bench.await("t1", Phase.RUNNING).ports()).isEqualTo(ListeningPorts.UNKNOWN);
     }
 
     @Test
@@ -361,7 +360,7 @@ class ListeningPortCheckTest {
         Await.until(
                 "t1 reports " + ports,
                 WorkerFixture.LIMIT,
-                () -> bench.status("t1").orElseThrow().activity().ports().equals(ports));
+                () -> bench.status("t1").orElseThrow().ports().equals(ports));
     }
 
     private Status awaitError(String part) {

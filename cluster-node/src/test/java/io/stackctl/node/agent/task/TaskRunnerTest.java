@@ -144,12 +144,12 @@ class TaskRunnerTest {
                 "the output is reported",
                 WorkerFixture.LIMIT,
                 () -> bench.await("t1", Phase.STARTING)
-                        .activity()
+                        .health()
                         .failedCheck()
                         .equals(Optional.of("/bin/sh: curl: not found")));
         assertThat(bench.await("t1", Phase.STARTING).error()).isEmpty();
         bench.engine.health("t1", Health.HEALTHY, "ok");
-        assertThat(bench.await("t1", Phase.RUNNING).activity().failedCheck()).isEmpty();
+        assertThat(bench.await("t1", Phase.RUNNING).health().failedCheck()).isEmpty();
     }
 
     @Test

@@ -11,6 +11,7 @@ import io.stackctl.cluster.Status;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.Transaction;
 import io.stackctl.cluster.reason.ForeignWriter;
+import io.stackctl.cluster.reason.HealthResults;
 import io.stackctl.cluster.reason.TaskActivity;
 import io.stackctl.cluster.reason.TaskError;
 import io.stackctl.cluster.reason.TaskWarning;
@@ -83,14 +84,13 @@ class TaskReasonFormatsTest {
     @Test
     void theOutputOfAFailedCheckIsStoredOnceAndDoesNotCountAsProgress() {
         Task starting = report(assigned, UNHEALTHY).orElseThrow();
-        Status failing = UNHEALTHY.withPhase(
-                Phase.STARTING,
-                Instant.EPOCH.plusSeconds(9),
-                UNHEALTHY.activity().withFailedCheck(Optional.of("refused")));
+        Status failing = UNHEALTHY
+                .withPhase(Phase.STARTING, Instant.EPOCH.plusSeconds(9), UNHEALTHY.activity())
+                .withHealth(HealthResults.of(Optional.of("refused"), false));
 
         Task stored = starting.applyStatusReport(failing).orElseThrow();
 
-        assertThat(stored.status().activity().failedCheck()).contains("refused");
+        assertThat(stored.status().health().failedCheck()).contains("refused");
         assertThat(stored.status().at()).isEqualTo(starting.status().at());
         assertThat(stored.applyStatusReport(failing)).isEmpty();
     }

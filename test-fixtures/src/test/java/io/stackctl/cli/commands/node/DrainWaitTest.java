@@ -152,7 +152,7 @@ class DrainWaitTest {
                 () -> cluster.state()
                         .tasks()
                         .values()
-                        .anyMatch(found -> found.status().activity().passedCheck()));
+                        .anyMatch(found -> found.status().health().passed()));
 
         assertThat(run("node update --availability drain " + node()).err()).doesNotContain("stops the tasks");
     }
