@@ -132,29 +132,6 @@ public record ClusterSettings(
         return Feature.MULTI_NODE_NETWORKS.existsIn(format);
     }
 
-    /** Whether the log format allows standalone containers to attach to networks. */
-    public boolean letsAttach() {
-        return Feature.ATTACHED_CONTAINERS.existsIn(format);
-    }
-
-    /** Whether the log format allows encrypted networks. */
-    public boolean encrypts() {
-        return Feature.ENCRYPTED_NETWORKS.existsIn(format);
-    }
-
-    /** Whether the log format allows networks with IPv6 addresses. */
-    public boolean givesIpv6() {
-        return Feature.IPV6.existsIn(format);
-    }
-
-    /**
-     * Whether DNS zones include the names of individual containers. This waits for the log format because nodes store
-     * zones on disk, and until then a node may be downgraded to a version that cannot read those names.
-     */
-    public boolean namesTasks() {
-        return Feature.TASK_DNS_NAMES.existsIn(format);
-    }
-
     /** Whether every manager can store the locations of volumes. */
     public boolean locatesVolumes() {
         return Feature.VOLUME_LOCATIONS.existsIn(format);

@@ -53,9 +53,6 @@ public sealed interface Progress extends RollbackPredicates {
 
     /** The previous spec was restored, because the rollout failed or a user requested it. */
     record RolledBack(RolloutCause cause, Instant at) implements Progress {
-        /** The suffix of the status message when a user requested the rollback. Use {@link #failed} to test for that. */
-        public static final String ON_REQUEST = " on request";
-
         /** The status message. */
         public String why() {
             return cause.text();
