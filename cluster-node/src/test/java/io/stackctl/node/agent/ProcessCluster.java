@@ -11,7 +11,6 @@ import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.inprocess.InProcessServerBuilder;
-import io.grpc.stub.MetadataUtils;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClientId;
 import io.stackctl.cluster.ClusterSettings;
@@ -30,7 +29,6 @@ import io.stackctl.node.control.ContainedBugs;
 import io.stackctl.node.control.leader.Peers;
 import io.stackctl.node.control.registry.ImageDigests;
 import io.stackctl.node.control.request.InitializeCluster;
-import io.stackctl.node.io.ResponseFieldFilter;
 import io.stackctl.node.metrics.ManagerMetricsSnapshot;
 import io.stackctl.node.store.LogFormat;
 import io.stackctl.node.trust.Authority;
@@ -216,22 +214,6 @@ public final class ProcessCluster implements AutoCloseable {
         manager.services().forEach(builder::addService);
         clientServers.add(builder.build().start());
         return InProcessChannelBuilder.forName(serverName).build();
-    }
-
-    /** A new channel whose calls come from a CLI that knows no later format; the caller closes it. */
-    public ManagedChannel channelOfFormat(int format, ClientInterceptor interceptor) throws IOException {
-        var serverName = UUID.randomUUID().toString();
-        var builder = InProcessServerBuilder.forName(serverName)
-                .intercept(Caller.local())
-                .intercept(new ResponseFieldFilter());
-        manager.services().forEach(builder::addService);
-        clientServers.add(builder.build().start());
-        var headers = new Metadata();
-        headers.put(
-                Metadata.Key.of("stackctl-reads-format", Metadata.ASCII_STRING_MARSHALLER), Integer.toString(format));
-        return InProcessChannelBuilder.forName(serverName)
-                .intercept(MetadataUtils.newAttachHeadersInterceptor(headers), interceptor)
-                .build();
     }
 
     public ClusterState state() {

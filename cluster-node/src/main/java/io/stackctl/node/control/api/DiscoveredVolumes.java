@@ -2,11 +2,10 @@ package io.stackctl.node.control.api;
 
 import io.grpc.Status;
 import io.grpc.StatusException;
-import io.stackctl.cluster.Answered;
 import io.stackctl.cluster.ClusterState;
-import io.stackctl.cluster.RequestId;
 import io.stackctl.node.control.loop.Request;
 import io.stackctl.node.control.loop.RequestError;
+import io.stackctl.node.control.request.ForwardingRequest;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.volume.VolumeAdoption;
 import io.stackctl.volume.VolumeAdoption.EngineVolumeState;
@@ -41,16 +40,8 @@ public record DiscoveredVolumes(List<ServiceSpec> services, VolumeAdoption.NodeV
         return services.isEmpty() ? request : new RequestWithLocations<>(request, this);
     }
 
-    private record RequestWithLocations<T>(Request<T> request, DiscoveredVolumes discovered) implements Request<T> {
-        @Override
-        public RequestId id() {
-            return request.id();
-        }
-
-        @Override
-        public String reason() {
-            return request.reason();
-        }
+    private record RequestWithLocations<T>(Request<T> request, DiscoveredVolumes discovered)
+            implements ForwardingRequest<T> {
 
         @Override
         public Planned<T> plan(ClusterState state, Context context) {
@@ -67,11 +58,6 @@ public record DiscoveredVolumes(List<ServiceSpec> services, VolumeAdoption.NodeV
                                     .toList(),
                             reply);
             };
-        }
-
-        @Override
-        public T replyToRetry(Answered result) {
-            return request.replyToRetry(result);
         }
     }
 }

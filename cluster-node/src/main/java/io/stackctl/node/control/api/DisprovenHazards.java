@@ -2,10 +2,9 @@ package io.stackctl.node.control.api;
 
 import io.grpc.Metadata;
 import io.grpc.StatusException;
-import io.stackctl.cluster.Answered;
 import io.stackctl.cluster.ClusterState;
-import io.stackctl.cluster.RequestId;
 import io.stackctl.node.control.loop.Request;
+import io.stackctl.node.control.request.ForwardingRequest;
 import io.stackctl.plan.Hazard;
 import io.stackctl.wire.HazardCodec;
 import io.stackctl.wire.ProblemTrailer;
@@ -62,25 +61,11 @@ record DisprovenHazards(VolumeSurvey volumes) {
                 .collect(Collectors.toSet());
     }
 
-    private record Informed<T>(Request<T> request, Set<String> disproven) implements Request<T> {
-        @Override
-        public RequestId id() {
-            return request.id();
-        }
-
-        @Override
-        public String reason() {
-            return request.reason();
-        }
+    private record Informed<T>(Request<T> request, Set<String> disproven) implements ForwardingRequest<T> {
 
         @Override
         public Planned<T> plan(ClusterState state, Context context) {
             return request.plan(state, new Context(context.now(), context.ids(), disproven));
-        }
-
-        @Override
-        public T replyToRetry(Answered result) {
-            return request.replyToRetry(result);
         }
     }
 }

@@ -1,8 +1,6 @@
 package io.stackctl.node.control.request;
 
-import io.stackctl.cluster.Answered;
 import io.stackctl.cluster.ClusterState;
-import io.stackctl.cluster.RequestId;
 import io.stackctl.node.control.loop.Request;
 import io.stackctl.node.control.loop.RequestError;
 import io.stackctl.plan.HazardText;
@@ -18,11 +16,7 @@ import java.util.Optional;
  * @param stack the name of the stack
  * @param removes whether the request removes the object
  */
-public record PartOfStack<T>(Request<T> request, String stack, boolean removes) implements Request<T> {
-    @Override
-    public RequestId id() {
-        return request.id();
-    }
+public record PartOfStack<T>(Request<T> request, String stack, boolean removes) implements ForwardingRequest<T> {
 
     @Override
     public String reason() {
@@ -52,10 +46,5 @@ public record PartOfStack<T>(Request<T> request, String stack, boolean removes) 
                         reply);
             }
         };
-    }
-
-    @Override
-    public T replyToRetry(Answered result) {
-        return request.replyToRetry(result);
     }
 }

@@ -105,7 +105,7 @@ public final class ClusterChecks {
         return problems.stream().noneMatch(problem -> problem.kind() == kind);
     }
 
-    /** Covers older daemons, which report no conditions, and the time until a daemon reports this one. */
+    /** Covers the time until a daemon reports the condition of its engine. */
     private List<Finding> engines() {
         return nodes.nodes().stream()
                 .filter(node -> node.status().state() == Node.State.READY

@@ -247,12 +247,9 @@ public final class DoctorCommand implements Callable<Integer> {
                 findings.addAll(runAdminCheck("managers", () -> managers(client, nodes)));
                 findings.addAll(runAdminCheck(
                         "trust rules",
-                        () -> ifSupported(
-                                () -> TrustRuleChecks.of(client.trustRules().list()))));
+                        () -> TrustRuleChecks.of(client.trustRules().list())));
                 findings.addAll(runAdminCheck(
-                        "webhooks",
-                        () -> ifSupported(
-                                () -> WebhookChecks.of(client.webhooks().list()))));
+                        "webhooks", () -> WebhookChecks.of(client.webhooks().list())));
             } else {
                 findings.add(Finding.warn(
                         "access",
@@ -311,10 +308,7 @@ public final class DoctorCommand implements Callable<Integer> {
         List<Finding> run() throws ClusterException, InterruptedException;
     }
 
-    /**
-     * Runs a check that requires the admin role, and turns a refusal into a warning. Older managers do not report the
-     * caller's role, so the check may run for a caller that is not an admin.
-     */
+    /** Runs a check that requires the admin role, and turns a refusal into a warning. */
     private static List<Finding> runAdminCheck(String name, Check check) throws ClusterException, InterruptedException {
         try {
             return check.run();
@@ -331,18 +325,6 @@ public final class DoctorCommand implements Callable<Integer> {
         var before = client.swarm().diagnose();
         TimeUnit.NANOSECONDS.sleep(Limits.DIAGNOSIS_SAMPLE_INTERVAL.toNanos());
         return new ManagerChecks(nodes, before, client.swarm().diagnose()).run();
-    }
-
-    private static List<Finding> ifSupported(Check check) throws ClusterException, InterruptedException {
-        try {
-            return check.run();
-        } catch (ClusterException failure) {
-            // A manager that predates a feature does not implement its RPC, so there is nothing to check.
-            if (failure.reason() != ClusterException.Reason.UNSUPPORTED) {
-                throw failure;
-            }
-            return List.of();
-        }
     }
 
     private static List<Finding> connectivity(ClusterClient client, Responses.Nodes nodes)

@@ -1,0 +1,25 @@
+package io.stackctl.node.control.request;
+
+import io.stackctl.cluster.Answered;
+import io.stackctl.cluster.RequestId;
+import io.stackctl.node.control.loop.Request;
+
+/** Wraps another request, and keeps its ID, its reason and its reply to a retry. */
+public interface ForwardingRequest<T> extends Request<T> {
+    Request<T> request();
+
+    @Override
+    default RequestId id() {
+        return request().id();
+    }
+
+    @Override
+    default String reason() {
+        return request().reason();
+    }
+
+    @Override
+    default T replyToRetry(Answered result) {
+        return request().replyToRetry(result);
+    }
+}
