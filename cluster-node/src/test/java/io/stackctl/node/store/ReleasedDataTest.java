@@ -1,25 +1,32 @@
 package io.stackctl.node.store;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Stack;
+import io.stackctl.cluster.Status;
 import io.stackctl.cluster.StoredSecret;
-import io.stackctl.fixtures.Commands;
+import io.stackctl.fixtures.Await;
+import io.stackctl.node.agent.LocalState;
 import io.stackctl.node.store.transport.PeerChannels;
+import io.stackctl.view.Pictures;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Opens the Raft directory and the backup that each release wrote for the same cluster. */
+/** Opens the Raft directory, the agent's state and the backup that each release wrote for the same cluster. */
 @Tag("slow")
 class ReleasedDataTest {
-    private static final Path RELEASED = Path.of("src", "test", "resources", "released");
-
     @TempDir
     private Path directory;
 
@@ -36,12 +43,11 @@ class ReleasedDataTest {
         "a3896ce, 13, 5"
     })
     void theLogAndTheBackupHoldTheCluster(String release, int format, int services) throws Exception {
-        var files = RELEASED.resolve(release);
-        ClusterState backup = BackupFile.read(files.resolve("cluster.backup"), new Passphrase("test-passphrase"))
-                .state();
+        ClusterState backup = ReleasedSamples.backup(release);
         var manager = new Peer(backup.nodes().keys().findFirst().orElseThrow(), 1);
-        ClusterState replayed = replay(files.resolve("node.tar.gz"), manager);
+        ClusterState replayed = replay(ReleasedSamples.unpack(release, "node.tar.gz", directory), manager);
 
+        assertAgentKeepsItsTasks(directory, manager.node(), replayed);
         assertThat(replayed.revision()).isGreaterThanOrEqualTo(backup.revision());
         assertThat(replayed.specs()).isEqualTo(backup.specs());
         assertThat(replayed.secrets()).isEqualTo(backup.secrets());
@@ -63,8 +69,89 @@ class ReleasedDataTest {
         }
     }
 
-    private ClusterState replay(Path archive, Peer manager) throws StoreException {
-        Commands.require(List.of("tar", "-xzf", archive.toString(), "-C", directory.toString()));
+    @Test
+    void threeManagersElectALeaderAndHoldTheCluster() throws Exception {
+        ClusterState backup = ReleasedSamples.backup(ReleasedSamples.CLUSTER);
+        List<Peer> managers = backup.nodes()
+                .values()
+                .map(node -> new Peer(node.id(), node.incarnation()))
+                .toList();
+        var recorder = new Recorder();
+        var stores = new TreeMap<NodeId, RaftStore>();
+        try (var network = new FaultyNetwork()) {
+            try {
+                for (Peer manager : managers) {
+                    String host = backup.nodes()
+                            .get(manager.node())
+                            .orElseThrow()
+                            .description()
+                            .hostname();
+                    Path data = ReleasedSamples.unpack(
+                            ReleasedSamples.CLUSTER,
+                            host + ".tar.gz",
+                            directory.resolve(manager.node().value()));
+                    var store = new RaftStore(
+                            new RaftStore.Settings(
+                                    data.resolve("raft"),
+                                    manager,
+                                    List.of(),
+                                    network.from(manager.node()),
+                                    SnapshotRule.DEFAULT,
+                                    RaftStore.Sync.ALL),
+                            Optional.empty(),
+                            recorder);
+                    stores.put(manager.node(), store);
+                    network.serve(manager.node(), List.of(store.service()));
+                    store.start(recorder);
+                }
+                recorder.awaitEnd();
+                assertThat(recorder.fatal).isEmpty();
+                Await.until(
+                        "the managers have the same state",
+                        Recorder.TIMEOUT,
+                        () -> stores.values().stream()
+                                        .map(RaftStore::state)
+                                        .distinct()
+                                        .count()
+                                == 1);
+
+                assertThat(stores).hasSize(3);
+                for (Peer manager : managers) {
+                    ClusterState state =
+                            requireNonNull(stores.get(manager.node())).state();
+                    assertThat(state.specs()).isEqualTo(backup.specs());
+                    assertThat(state.stacks()).isEqualTo(backup.stacks());
+                    assertThat(state.services()).isEqualTo(backup.services());
+                    assertThat(state.secrets()).isEqualTo(backup.secrets());
+                    assertAgentKeepsItsTasks(directory.resolve(manager.node().value()), manager.node(), state);
+                }
+            } finally {
+                stores.values().forEach(RaftStore::close);
+            }
+        }
+    }
+
+    /** The log and the agent's file have separate codecs, which must convert old data alike. */
+    private static void assertAgentKeepsItsTasks(Path data, NodeId node, ClusterState state) throws IOException {
+        var saved = new LocalState(data.resolve("agent/assignment")).read(node).orElseThrow();
+        var assigned = Pictures.of(state).picture(node).tasks();
+
+        assertThat(assigned).isNotEmpty();
+        assertThat(saved.nodeState().tasks()).containsOnlyKeys(assigned.keySet());
+        saved.nodeState().tasks().forEach((key, task) -> {
+            var wanted = requireNonNull(assigned.get(key));
+            assertThat(task.spec()).isEqualTo(wanted.spec());
+            assertThat(task.addresses()).isEqualTo(wanted.addresses());
+            Status stored = state.tasks().get(key).orElseThrow().status();
+            if (stored.phase() == Phase.RUNNING) {
+                Status resumed = requireNonNull(saved.statuses().get(key));
+                assertThat(resumed.phase()).isEqualTo(Phase.RUNNING);
+                assertThat(resumed.container()).isEqualTo(stored.container());
+            }
+        });
+    }
+
+    private static ClusterState replay(Path directory, Peer manager) throws StoreException {
         var settings = new RaftStore.Settings(
                 directory.resolve("raft"),
                 manager,
