@@ -48,7 +48,7 @@ final class DebianPackage {
         var control = new TarArchive(time);
         control.addFile("control", false, () -> fields.getBytes(UTF_8));
         control.addFile("conffiles", false, () -> ("/" + NEEDRESTART + "\n").getBytes(UTF_8));
-        for (var script : List.of("postinst", "postrm", "prerm")) {
+        for (var script : List.of("postinst", "postrm", "preinst", "prerm")) {
             control.addFile(script, true, () -> Files.readAllBytes(SOURCES.resolve(script)));
         }
 

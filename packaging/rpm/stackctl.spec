@@ -28,6 +28,10 @@ mkdir -p %{buildroot}
 mv %{_topdir}/files/usr %{buildroot}/
 
 %pre
+(
+set -- upgrade
+%include %{version_check}
+) || exit 1
 # Stop the daemon before its files change. Containers keep running.
 if [ -d /run/systemd/system ] && systemctl is-active --quiet stackd.service; then
   touch /run/stackd.was-active

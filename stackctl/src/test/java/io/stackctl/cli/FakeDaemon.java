@@ -3,6 +3,7 @@ package io.stackctl.cli;
 import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
+import io.stackctl.cluster.format.Feature;
 import io.stackctl.wire.proto.ClusterMessage;
 import io.stackctl.wire.proto.DaemonGrpc;
 import io.stackctl.wire.proto.DaemonStatusReply;
@@ -33,6 +34,8 @@ final class FakeDaemon extends DaemonGrpc.DaemonImplBase {
 
     volatile String state = "active";
 
+    volatile int readsFormat = Feature.MINIMUM_FORMAT;
+
     FakeDaemon(FakeDisaster disaster) {
         this.disaster = disaster;
     }
@@ -44,7 +47,7 @@ final class FakeDaemon extends DaemonGrpc.DaemonImplBase {
                 DaemonStatusReply.newBuilder()
                         .setVersion("0.1.0")
                         .setCommit("0123456789abcdef0123456789abcdef01234567")
-                        .setReadsFormat(2)
+                        .setReadsFormat(readsFormat)
                         .setState(state)
                         .setNodeId("id-node-a")
                         .setManager(true)

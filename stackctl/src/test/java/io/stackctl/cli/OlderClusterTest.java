@@ -43,6 +43,19 @@ class OlderClusterTest {
     }
 
     @Test
+    void aDaemonBelowTheMinimumFormatGetsNoChangeButCanBeRead() throws IOException {
+        cluster.guarded = true;
+        cluster.daemon.readsFormat = 12;
+
+        var deploy = CommandRun.of(cluster, "deploy", "-d", "-c", file(PLAIN), "demo");
+
+        assertThat(deploy.err()).contains("is older than 1.5.0 (commit a3896ce)", "Nothing was changed");
+        assertThat(deploy.code()).isEqualTo(1);
+        assertThat(cluster.deploys).isEmpty();
+        assertThat(CommandRun.of(cluster, "node", "ls").code()).isZero();
+    }
+
+    @Test
     void requestsThatUseNoNewFeatureAreSent() throws IOException {
         cluster.guarded = true;
         var deploy = CommandRun.of(cluster, "deploy", "-d", "-c", file(PLAIN), "demo");

@@ -20,16 +20,16 @@ class VersionCommandTest {
         assertThat(lines).hasSize(3);
         assertThat(lines.get(0)).matches("VERSION +JAVA +PLATFORM +COMMIT +FORMATS +PROGRAM *");
         assertThat(lines.get(1)).matches("development +25\\S* +Linux/\\S+ +1-" + ReaderFormat.NEWEST + " +stackctl *");
-        assertThat(lines.get(2)).matches("0\\.1\\.0 +0123456789ab +1-2 +stackd *");
+        assertThat(lines.get(2)).matches("0\\.1\\.0 +0123456789ab +1-13 +stackd *");
     }
 
     @Test
     void aScriptGetsOneResponseWithBoth() {
         assertThat(CommandRun.of(cluster, "version", "--format", "{{.Version}} {{.Daemon.Version}} {{.Daemon.Formats}}")
                         .out())
-                .isEqualTo("development 0.1.0 1-2\n");
+                .isEqualTo("development 0.1.0 1-13\n");
         assertThat(CommandRun.of(cluster, "version", "--format", "json").out())
-                .contains("\"Daemon\":{\"Version\":\"0.1.0\",\"Commit\":\"0123456789ab\",\"Formats\":\"1-2\"}")
+                .contains("\"Daemon\":{\"Version\":\"0.1.0\",\"Commit\":\"0123456789ab\",\"Formats\":\"1-13\"}")
                 .hasLineCount(1);
     }
 

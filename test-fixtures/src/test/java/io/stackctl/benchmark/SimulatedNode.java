@@ -4,6 +4,7 @@ import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Status;
+import io.stackctl.cluster.format.Feature;
 import io.stackctl.node.agent.link.GrpcManagerLink;
 import io.stackctl.node.agent.link.ManagerLink;
 import io.stackctl.node.agent.link.ManagerLink.LinkBroken;
@@ -130,7 +131,7 @@ final class SimulatedNode implements AutoCloseable {
         send(
                 session,
                 FieldFormats.withoutNewerFields(
-                        AgentMessage.newBuilder().setHello(hello).build(), 1));
+                        AgentMessage.newBuilder().setHello(hello).build(), Feature.MINIMUM_FORMAT));
         var heartbeats = Thread.ofVirtual().start(() -> beat(session));
         try {
             for (var message = session.receive(); message.isPresent(); message = session.receive()) {

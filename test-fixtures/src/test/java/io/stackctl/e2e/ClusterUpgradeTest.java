@@ -14,7 +14,6 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Upgrades a cluster one node at a time, while its services are under load. */
 @Tag("cluster")
@@ -22,25 +21,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ClusterUpgradeTest {
     private static final long SOME = 1_000;
 
-    /**
-     * The first hosts are the managers. A daemon of format 1 serves ports and DNS itself, so requests are
-     * refused while it is down.
-     */
+    /** The first hosts are the managers. */
     @ParameterizedTest(name = "{0} managers, in the order {1}")
     @CsvSource({"1, 1 2 3", "3, 2 3 1"})
-    void whatRespondedContinuesRespondingAndContainersJoinTheNetworksWithoutARestart(int managers, String order)
+    void thePreviousReleaseIsUpgradedUnderLoadWithoutRestartingAContainer(int managers, String order)
             throws IOException {
-        upgrade(FormerBuild.FORMAT_1, managers, order);
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {FormerBuild.FORMAT_7, FormerBuild.PREVIOUS})
-    void aRecentReleaseIsUpgradedUnderLoadWithoutRestartingAContainer(String release) throws IOException {
-        upgrade(release, 3, "2 3 1");
-    }
-
-    private static void upgrade(String release, int managers, String order) throws IOException {
-        var former = FormerBuild.of(release);
+        var former = FormerBuild.of(FormerBuild.PREVIOUS);
         try (var cluster = LabCluster.found(Lab.start(3), managers, former)) {
             var paths = new ClusterConnectivity(cluster);
             paths.place(cluster.leader());

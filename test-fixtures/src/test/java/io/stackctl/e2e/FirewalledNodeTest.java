@@ -146,9 +146,9 @@ class FirewalledNodeTest {
     }
 
     @Test
-    void anUpgradeFromADaemonThatOnlyProxiesLosesNoRequest() throws IOException {
+    void anUpgradeInProxyModeLosesNoRequest() throws IOException {
         var ufw = PackageLayer.with("ufw");
-        cluster = LabCluster.found(Lab.start(1), 1, FormerBuild.of(FormerBuild.FORMAT_8));
+        cluster = LabCluster.found(Lab.start(1), 1, FormerBuild.of(FormerBuild.PREVIOUS));
         node = cluster.member(1);
         run(ufw, "ufw allow 8080/tcp\nufw --force enable");
         useProxyMode();

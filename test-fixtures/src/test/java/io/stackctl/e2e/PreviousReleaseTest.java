@@ -12,11 +12,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/** Upgrades three managers of an earlier release one at a time, and uses the mixed cluster with both CLIs. No task has to start. */
+/** Upgrades three managers of the previous release one at a time, and uses the mixed cluster with both CLIs. No task has to start. */
 @Tag("cluster")
 class PreviousReleaseTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
@@ -24,20 +23,9 @@ class PreviousReleaseTest {
     @TempDir
     private Path root;
 
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                FormerBuild.FORMAT_7,
-                FormerBuild.FORMAT_8,
-                FormerBuild.FORMAT_9,
-                FormerBuild.FORMAT_10,
-                FormerBuild.FORMAT_11,
-                FormerBuild.FORMAT_12,
-                FormerBuild.PREVIOUS
-            })
-    void bothVersionsWorkTogetherAndNewConditionsWaitForTheLastManager(String commit) throws Exception {
-        var previous = FormerBuild.of(commit);
-        boolean isFormat7 = commit.equals(FormerBuild.FORMAT_7);
+    @Test
+    void bothVersionsWorkTogether() throws Exception {
+        var previous = FormerBuild.of(FormerBuild.PREVIOUS);
         var engine = "unix://" + root.resolve("no-engine.sock");
         try (var issuer = new LoopbackIssuer();
                 var first = Installation.ofBuild(previous, root, engine, true);
@@ -66,15 +54,9 @@ class PreviousReleaseTest {
             assertThat(CliRun.with(job, "swarm", "trust", "login").all()).startsWith("exit code 0");
             var findings = CliRun.with(job, "doctor").out();
             assertThat(findings).contains("0 of 3 nodes are down").doesNotContain("cluster recover");
-            if (isFormat7) {
-                assertThat(findings).contains("not checked: Permission denied");
-            }
 
             int version = 0;
             for (var next : List.of(third, first, second)) {
-                if (isFormat7) {
-                    assertThat(third.query(strict).all()).contains("exit code 1", "pgrade");
-                }
                 assertThat(next.query("swarm", "trust", "ls", "-q").output()).isEqualTo("loose\n");
                 assertThat(CliRun.with(job, deploy(first, ++version).split(" ", -1))
                                 .all())
@@ -93,7 +75,7 @@ class PreviousReleaseTest {
             }
 
             Await.until(
-                    "the cluster accepts the new condition",
+                    "the upgraded cluster accepts a rule",
                     LIMIT,
                     () -> first.query(strict).code() == 0);
             assertThat(first.query("history", "-q", "shop").output().lines()).hasSize(version);

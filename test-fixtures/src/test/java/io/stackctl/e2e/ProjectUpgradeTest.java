@@ -13,9 +13,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** A project that an earlier release deployed keeps what its tasks have written, on a real engine. */
 @Tag("cluster")
@@ -27,10 +26,9 @@ class ProjectUpgradeTest {
     @TempDir
     private Path root;
 
-    @ParameterizedTest
-    @ValueSource(strings = {FormerBuild.FORMAT_7, FormerBuild.PREVIOUS})
-    void anonymousVolumesAndWritesToABoundDirectorySurviveTheUpgrade(String commit) throws Exception {
-        var previous = FormerBuild.of(commit);
+    @Test
+    void anonymousVolumesAndWritesToABoundDirectorySurviveTheUpgrade() throws Exception {
+        var previous = FormerBuild.of(FormerBuild.PREVIOUS);
         try (var engine = TestEngine.start(EngineOptions.withLiveRestore());
                 var node = Installation.ofBuild(previous, root, engine.host(), true)) {
             var docker = Commands.path("docker", "docker.io") + " -H " + engine.host();
@@ -41,7 +39,7 @@ class ProjectUpgradeTest {
                 exec(node, service, "echo a > /store/rows; echo b > /image/rows");
             }
             exec(node, "app", "echo c > /etc/app/attachment");
-            // The new CLI changes nothing, even in format 7, where the cluster cannot keep the data.
+            // The new CLI changes nothing.
             assertThat(good(node.query("deploy", "--project", "-c", project(1), "demo")))
                     .doesNotContain("Updating");
 
@@ -69,13 +67,8 @@ class ProjectUpgradeTest {
                         .isEqualTo("c " + release);
             }
 
-            var rolledBack = good(node.query("rollback", "--to", "1", "demo"));
-            if (commit.equals(FormerBuild.FORMAT_7)) {
-                // That release's revision mounts an upload instead of the volume.
-                assertThat(rolledBack).contains("remains in volume demo_dir.settings");
-            } else {
-                assertThat(exec(node, "app", "cat /etc/app/attachment")).isEqualTo("c");
-            }
+            good(node.query("rollback", "--to", "1", "demo"));
+            assertThat(exec(node, "app", "cat /etc/app/attachment")).isEqualTo("c");
             assertThat(exec(node, "db", ROWS)).isEqualTo("a b");
         }
     }

@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * The verdict on a release of Node.js behind nginx agrees with what a client sees. The correct releases also run on
- * version 1.4.0, at the same time, so that a busy machine slows both down alike.
+ * the previous release, at the same time, so that a busy machine slows both down alike.
  */
 @Tag("cluster")
 @Tag("exclusive")
@@ -56,7 +56,7 @@ class ReleaseVerdictTest {
 
     @BeforeAll
     void start() {
-        Path tree = FormerBuild.of(FormerBuild.FORMAT_12);
+        Path tree = FormerBuild.of(FormerBuild.PREVIOUS);
         site = new NodeJsSite(LabCluster.found(1, 1));
         sites.add(site);
         previous = new NodeJsSite(LabCluster.found(Lab.start(2), 1, tree));

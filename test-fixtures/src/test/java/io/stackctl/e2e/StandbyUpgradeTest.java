@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A standby that version 1.1.0 left with wrong bytes, at each stage of an upgrade. */
+/** A standby stays current at each stage of an upgrade, whichever of its two nodes is newer. */
 @Tag("cluster")
 class StandbyUpgradeTest {
     private static final String STACK = """
@@ -28,8 +28,8 @@ class StandbyUpgradeTest {
             """.formatted(TestImages.BOX);
 
     @Test
-    void anUpgradeRepairsTheStandbyAndNoOldNodeCorruptsAnother() throws IOException {
-        try (var cluster = LabCluster.found(Lab.start(3), 1, FormerBuild.of(FormerBuild.FORMAT_9))) {
+    void copiesContinueBetweenNodesOfBothVersions() throws IOException {
+        try (var cluster = LabCluster.found(Lab.start(3), 1, FormerBuild.of(FormerBuild.PREVIOUS))) {
             Member manager = cluster.member(1);
             Member source = cluster.member(2);
             Member target = cluster.member(3);
@@ -42,14 +42,10 @@ class StandbyUpgradeTest {
             awaitCopies(store, "AAAAAAAA");
 
             manager.upgrade();
-            Await.until(
-                    "the leader refuses the copy",
-                    LabCluster.LIMIT,
-                    () -> manager.run("volume", "inspect", "s_data").out().contains("are too old"));
-            target.host()
-                    .run("cd %s; for f in ?/data/table; do printf BBBBBBBB >$f; touch -r %s/table $f; done"
-                            .formatted(store, volume(source)));
+            source.host().run("cd " + volume(source) + "; printf BBBBBBBB >table");
+            awaitCopies(store, "BBBBBBBB");
             target.upgrade();
+            source.host().run("cd " + volume(source) + "; printf AAAAAAAA >table");
             awaitCopies(store, "AAAAAAAA");
 
             // From here on, the upgraded node sends to the old one.

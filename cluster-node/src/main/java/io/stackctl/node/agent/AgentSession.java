@@ -24,6 +24,7 @@ import io.stackctl.wire.DecodeException;
 import io.stackctl.wire.DesiredNodeStateCodec;
 import io.stackctl.wire.FieldFormats;
 import io.stackctl.wire.NodeCodec;
+import io.stackctl.wire.UpgradeContract;
 import io.stackctl.wire.proto.AgentMessage;
 import io.stackctl.wire.proto.AppliedRevision;
 import io.stackctl.wire.proto.Assignments;
@@ -273,6 +274,9 @@ final class AgentSession {
                 }
             }
             case MEMBERSHIP -> {
+                if (message.getMembership().getFormats() < Feature.MINIMUM_FORMAT) {
+                    throw new LinkBroken("this daemon is too new for the cluster. " + UpgradeContract.CLUSTER_TOO_OLD);
+                }
                 setHeartbeatInterval(message.getMembership().getHeartbeatMillis());
                 raiseMaxLogFormat(message.getMembership().getFormats());
                 worker.limitDiskUse(

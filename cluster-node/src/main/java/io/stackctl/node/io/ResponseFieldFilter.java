@@ -8,13 +8,17 @@ import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
+import io.grpc.Status;
+import io.stackctl.cluster.format.Feature;
 import io.stackctl.wire.FieldFormats;
 import io.stackctl.wire.ReaderFormat;
+import io.stackctl.wire.UpgradeContract;
 import io.stackctl.wire.proto.ControlGrpc;
+import io.stackctl.wire.proto.DaemonGrpc;
 
 /**
  * Strips response fields that the client does not know, because an older CLI rejects a whole response that has an
- * unknown field.
+ * unknown field. Refuses a CLI below the minimum format.
  */
 public final class ResponseFieldFilter implements ServerInterceptor {
     private static final Context.Key<Integer> CLIENT_FORMAT =
@@ -29,6 +33,14 @@ public final class ResponseFieldFilter implements ServerInterceptor {
     public <Q, R> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
         int clientFormat = ReaderFormat.of(headers);
+        // The status stays available, so that `stackctl version` shows both versions.
+        if (clientFormat < Feature.MINIMUM_FORMAT
+                && !call.getMethodDescriptor()
+                        .getFullMethodName()
+                        .equals(DaemonGrpc.getStatusMethod().getFullMethodName())) {
+            call.close(Status.FAILED_PRECONDITION.withDescription(UpgradeContract.tooOld("this CLI")), new Metadata());
+            return new ServerCall.Listener<>() {};
+        }
         boolean compatible = clientFormat >= ReaderFormat.NEWEST
                 || !ControlGrpc.SERVICE_NAME.equals(call.getMethodDescriptor().getServiceName());
         return Contexts.interceptCall(

@@ -7,7 +7,6 @@ import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterSettings;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.NodeId;
-import io.stackctl.cluster.format.Feature;
 import io.stackctl.node.agent.volume.UsedVolumes;
 import io.stackctl.node.backup.manager.RepositoryRecovery;
 import io.stackctl.node.control.api.BackupMessages;
@@ -22,6 +21,7 @@ import io.stackctl.node.member.identity.NodeIdentity;
 import io.stackctl.node.member.peer.NodeEndpoint;
 import io.stackctl.node.store.BackupFile;
 import io.stackctl.node.store.BackupLabel;
+import io.stackctl.node.store.LogFormat;
 import io.stackctl.node.store.Peer;
 import io.stackctl.node.store.RestoredLog;
 import io.stackctl.node.store.StoreException;
@@ -139,7 +139,7 @@ public final class ClusterRestore {
             until = Collections.min(
                     List.of(until, BackupCodec.time(options.getRepository().getAt())));
         }
-        return saved.withFormat(Math.max(saved.format(), Feature.BACKUP_LINES.format()))
+        return saved.withFormat(LogFormat.written(saved))
                 .withBackupLines(saved.backupLines().forked(now, until))
                 .waitingForVolumes(true);
     }

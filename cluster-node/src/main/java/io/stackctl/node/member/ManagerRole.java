@@ -103,6 +103,10 @@ final class ManagerRole implements AutoCloseable {
         return control.state();
     }
 
+    Optional<String> upgradeProblem() {
+        return store.upgradeProblem();
+    }
+
     /** The services for local callers. */
     List<BindableService> services() {
         return control.services();

@@ -438,7 +438,10 @@ public final class Membership implements AutoCloseable {
                 .setManager(isManager())
                 .addAllManagerAddresses(managers.addresses());
         manager.ifPresent(role -> ManagerStatus.add(reply, role.state()));
-        problem().or(lostAddress::problem).ifPresent(reply::setProblem);
+        manager.flatMap(ManagerRole::upgradeProblem)
+                .or(this::problem)
+                .or(lostAddress::problem)
+                .ifPresent(reply::setProblem);
         EngineStatus.add(reply, runtime);
     }
 

@@ -69,7 +69,11 @@ public final class BackupFile {
     public static void write(OutputStream stream, ClusterState state, BackupLabel label, Key key) throws IOException {
         var cipher = new DataCipher(key.derived);
         var header = new BackupHeader(
-                        state.settings().format(), label, key.rounds, Bytes.of(key.salt), Bytes.of(cipher.id()))
+                        LogFormat.written(state.settings()),
+                        label,
+                        key.rounds,
+                        Bytes.of(key.salt),
+                        Bytes.of(cipher.id()))
                 .bytes();
         var output = new DataOutputStream(new BufferedOutputStream(stream));
         output.write(header);

@@ -1,6 +1,8 @@
 package io.stackctl.node.store;
 
+import io.stackctl.cluster.ClusterSettings;
 import io.stackctl.cluster.Transaction;
+import io.stackctl.cluster.format.Feature;
 import io.stackctl.wire.DecodeException;
 import io.stackctl.wire.ReaderFormat;
 import io.stackctl.wire.TransactionCodec;
@@ -20,6 +22,16 @@ public final class LogFormat {
     public static final int HIGHEST = Integer.getInteger("stackctl.log-format", ReaderFormat.NEWEST);
 
     private LogFormat() {}
+
+    /** Returns the format in which data of a cluster with these settings is written. It is never below the minimum. */
+    public static int written(ClusterSettings settings) {
+        return Math.max(settings.format(), Feature.MINIMUM_FORMAT);
+    }
+
+    /** Returns the format of an encoded entry, or 0 if it is too short to have one. */
+    static int of(ByteBuffer entry) {
+        return entry.remaining() < Short.BYTES ? 0 : Short.toUnsignedInt(entry.getShort(entry.position()));
+    }
 
     /** {@code format} is the cluster's current format, which every manager can read. */
     static byte[] encode(Transaction transaction, int format) {

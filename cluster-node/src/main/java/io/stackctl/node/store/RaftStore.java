@@ -45,6 +45,8 @@ public final class RaftStore implements Store {
     private final Settings settings;
     private final FatalExit fatal;
     private final Optional<DataKeys> keys;
+    private final OlderManagers olderManagers =
+            new OlderManagers(() -> state().settings().format());
     private volatile @Nullable RunningState running;
     private volatile @Nullable Thread tuning;
     /** Kept after the store is closed, so that a late reader never sees a state older than the one it waited for. */
@@ -106,9 +108,9 @@ public final class RaftStore implements Store {
             return new Voters(node, directory, storage.voters());
         }
 
-        RaftService.Backend backend() {
+        RaftService.Backend backend(OlderManagers olderManagers) {
             var leaders = new KnownLeaders(directory, voters(), stateMachine, fatalErrors);
-            return new RaftService.Backend((RaftServerService) node, channels, headerCodec, leaders);
+            return new RaftService.Backend((RaftServerService) node, channels, headerCodec, leaders, olderManagers);
         }
     }
 
@@ -182,6 +184,7 @@ public final class RaftStore implements Store {
         try {
             checkVoter(node, directory);
             directory.keys().onLogOpened(storage.lastIndex());
+            olderManagers.logOpened(storage.lastFormat());
             if (!settings.initialVoters.isEmpty()) {
                 directory.markOpened();
             }
@@ -237,7 +240,7 @@ public final class RaftStore implements Store {
             SnapshotHeader headerCodec,
             ClusterStateMachine stateMachine,
             StorageFactory storage) {
-        var options = new TransportOptions(settings.self.toString(), settings.channels, headerCodec);
+        var options = new TransportOptions(settings.self.toString(), settings.channels, headerCodec, olderManagers);
         var raft = options.getRaftOptions();
         raft.setSync(settings.sync == Sync.ALL);
         raft.setSyncMeta(true);
@@ -298,6 +301,11 @@ public final class RaftStore implements Store {
         return initialized().map(RunningState::voters);
     }
 
+    /** Explains why this manager cannot lead, if older managers are the reason. */
+    public Optional<String> upgradeProblem() {
+        return olderManagers.problem();
+    }
+
     private Optional<RunningState> initialized() {
         return Optional.ofNullable(running).filter(RunningState::initialized);
     }
@@ -312,7 +320,7 @@ public final class RaftStore implements Store {
                 settings.self.toString(),
                 () -> initialized()
                         .filter(current -> current.fatalErrors.first().isEmpty())
-                        .map(RunningState::backend));
+                        .map(current -> current.backend(olderManagers)));
     }
 
     /**

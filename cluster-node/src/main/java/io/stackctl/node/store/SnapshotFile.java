@@ -33,7 +33,7 @@ final class SnapshotFile {
     void write(Path file, Snapshot snapshot) throws IOException {
         try (var stream = new SyncingFileOutput(file);
                 var output = new DataOutputStream(new BufferedOutputStream(stream))) {
-            var sealed = headerCodec.create(snapshot.state().settings().format());
+            var sealed = headerCodec.create(LogFormat.written(snapshot.state().settings()));
             output.write(sealed.header().toArray());
             parts(sealed).write(output, snapshot);
             output.flush();

@@ -52,7 +52,7 @@ final class StateParts {
         long count = write(
                 output,
                 snapshot.state().asChanges().iterator(),
-                snapshot.state().settings().format());
+                LogFormat.written(snapshot.state().settings()));
         write(output, END, ByteBuffer.allocate(Long.BYTES).putLong(count).array());
     }
 

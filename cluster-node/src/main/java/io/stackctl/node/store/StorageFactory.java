@@ -2,6 +2,7 @@ package io.stackctl.node.store;
 
 import com.alipay.sofa.jraft.JRaftServiceFactory;
 import com.alipay.sofa.jraft.core.DefaultJRaftServiceFactory;
+import com.alipay.sofa.jraft.entity.EnumOutter.EntryType;
 import com.alipay.sofa.jraft.entity.LogEntry;
 import com.alipay.sofa.jraft.entity.RaftOutter.SnapshotMeta;
 import com.alipay.sofa.jraft.entity.codec.LogEntryCodecFactory;
@@ -73,6 +74,18 @@ final class StorageFactory implements JRaftServiceFactory {
 
     long lastIndex() {
         return log == null ? 0 : log.getLastLogIndex();
+    }
+
+    /** Returns the format of the log's last transaction, or 0 if it has none. */
+    int lastFormat() {
+        long first = Math.max(1, firstIndex());
+        for (long index = lastIndex(); log != null && index >= first; index--) {
+            LogEntry entry = log.getEntry(index);
+            if (entry != null && entry.getType() == EntryType.ENTRY_TYPE_DATA) {
+                return LogFormat.of(entry.getData());
+            }
+        }
+        return 0;
     }
 
     VoterHistory voters() {

@@ -65,14 +65,13 @@ sealed interface TransactionDryRun {
      * uses the format that it sets, because only the manager that writes it reads it.
      */
     private static int format(ClusterState state, Transaction transaction) {
-        return transaction.changes().stream()
+        return LogFormat.written(transaction.changes().stream()
                 .filter(_ -> state.settings().id().isEmpty())
                 .filter(Change.PutSettings.class::isInstance)
                 .map(change -> ((Change.PutSettings) change).settings())
                 .filter(settings -> settings.id().isPresent())
                 .findFirst()
-                .orElse(state.settings())
-                .format();
+                .orElse(state.settings()));
     }
 
     /** An earlier format holds reasons only as text, which may decode to less detail. Only that loss is acceptable. */

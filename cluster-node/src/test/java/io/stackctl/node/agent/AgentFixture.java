@@ -1,5 +1,6 @@
 package io.stackctl.node.agent;
 
+import io.stackctl.cluster.format.Feature;
 import io.stackctl.fixtures.node.FakeRuntime;
 import io.stackctl.node.agent.link.ManagerLink;
 import io.stackctl.node.docker.Owner;
@@ -17,7 +18,7 @@ public final class AgentFixture implements AutoCloseable {
     public AgentFixture(Owner owner, Path directory, ManagerLink link, String address) throws IOException {
         bench = new WorkerFixture(directory.resolve("secrets"), owner);
         agent = new Agent(
-                new Agent.Settings(owner, 1, 1, address),
+                new Agent.Settings(owner, 1, Feature.MINIMUM_FORMAT, address),
                 link,
                 bench.worker,
                 bench.reporter,

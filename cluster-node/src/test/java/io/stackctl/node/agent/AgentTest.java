@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.format.Feature;
 import io.stackctl.fixtures.AssignmentBuilder;
 import io.stackctl.fixtures.Await;
 import io.stackctl.fixtures.NodeStateBuilder;
@@ -70,7 +71,7 @@ class AgentTest {
 
     private Agent newAgent() {
         return new Agent(
-                new Agent.Settings(WorkerFixture.OWNER, 1, 1, ""),
+                new Agent.Settings(WorkerFixture.OWNER, 1, Feature.MINIMUM_FORMAT, ""),
                 manager,
                 bench.worker,
                 bench.reporter,

@@ -3,8 +3,8 @@ package io.stackctl.node.agent;
 import static io.stackctl.node.agent.WorkerFixture.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stackctl.cluster.NodeCondition;
 import io.stackctl.cluster.NodeCondition.Kind;
+import io.stackctl.cluster.format.Feature;
 import io.stackctl.fixtures.Await;
 import io.stackctl.node.store.LogFormat;
 import io.stackctl.node.volume.agent.DirectTransfers;
@@ -59,13 +59,13 @@ class ConditionReportTest {
 
     @Test
     void aProblemIsReportedToEachLeaderUntilItEnds() {
-        sendFormat(NodeCondition.FORMAT);
+        sendFormat(Feature.MINIMUM_FORMAT);
         awaitProblems(Map.of(Kind.DNS, "no server responds"));
 
         manager.endSession();
         awaitSession(2);
         manager.received.clear();
-        sendFormat(NodeCondition.FORMAT);
+        sendFormat(Feature.MINIMUM_FORMAT);
         awaitProblems(Map.of(Kind.DNS, "no server responds"));
 
         dns = Optional.empty();
@@ -75,6 +75,13 @@ class ConditionReportTest {
     @Test
     void aSessionReportsConditionsBeforeItLearnsTheClustersFormat() {
         awaitProblems(Map.of(Kind.DNS, "no server responds"));
+    }
+
+    @Test
+    void anAgentEndsItsSessionWithAClusterBelowTheMinimumFormat() {
+        sendFormat(Feature.MINIMUM_FORMAT - 1);
+
+        awaitSession(2);
     }
 
     private void awaitSession(int number) {

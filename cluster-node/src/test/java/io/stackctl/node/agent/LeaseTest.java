@@ -6,6 +6,7 @@ import static io.stackctl.node.agent.WorkerFixture.nodeState;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.format.Feature;
 import io.stackctl.fixtures.Await;
 import io.stackctl.fixtures.NodeStateBuilder;
 import io.stackctl.fixtures.node.FakeRuntime.Verb;
@@ -40,7 +41,7 @@ class LeaseTest {
     void open() throws IOException {
         bench = new WorkerFixture(directory.resolve("secrets"));
         agent = new Agent(
-                new Agent.Settings(WorkerFixture.OWNER, 1, 1, ""),
+                new Agent.Settings(WorkerFixture.OWNER, 1, Feature.MINIMUM_FORMAT, ""),
                 manager,
                 bench.worker,
                 bench.reporter,

@@ -21,6 +21,7 @@ import io.stackctl.cluster.NodeCondition;
 import io.stackctl.cluster.RequestId;
 import io.stackctl.cluster.Transaction;
 import io.stackctl.cluster.Trust;
+import io.stackctl.cluster.format.Feature;
 import io.stackctl.fixtures.Await;
 import io.stackctl.fixtures.node.FakeRuntime;
 import io.stackctl.fixtures.node.MemoryStore;
@@ -72,7 +73,7 @@ public final class ProcessCluster implements AutoCloseable {
     private int agents;
 
     /** The highest log format that the agent reports. */
-    private int formats = 1;
+    private int formats = Feature.MINIMUM_FORMAT;
 
     public ProcessCluster(Path directory) throws Exception {
         this(directory, (_, _) -> Optional.empty());

@@ -1,62 +1,102 @@
 package io.stackctl.node.io;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.grpc.Channel;
+import io.grpc.ClientInterceptors;
+import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
+import io.grpc.Server;
 import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.inprocess.InProcessServerBuilder;
+import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
-import io.stackctl.fixtures.SpecBuilder;
-import io.stackctl.spec.Platform;
+import io.stackctl.cluster.Task;
+import io.stackctl.fixtures.RandomRecords;
+import io.stackctl.wire.FieldFormats;
 import io.stackctl.wire.ReaderFormat;
-import io.stackctl.wire.SpecCodec;
+import io.stackctl.wire.TaskCodec;
 import io.stackctl.wire.proto.ControlGrpc;
-import io.stackctl.wire.proto.ListServicesReply;
-import io.stackctl.wire.proto.ListServicesRequest;
+import io.stackctl.wire.proto.DaemonGrpc;
+import io.stackctl.wire.proto.DaemonStatusReply;
+import io.stackctl.wire.proto.DaemonStatusRequest;
+import io.stackctl.wire.proto.ListTasksReply;
+import io.stackctl.wire.proto.ListTasksRequest;
 import io.stackctl.wire.proto.ServiceStateMessage;
-import java.util.List;
+import java.io.IOException;
+import java.util.Random;
 import java.util.UUID;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** An older CLI gets responses that it can read, and a current CLI gets all fields. */
+/** The 1.5.0 CLI gets responses that it can read, a current CLI gets all fields, and an older one is refused. */
 class ResponseFieldFilterTest {
-    private static final class Answering extends ControlGrpc.ControlImplBase {
-        @Override
-        public void listServices(ListServicesRequest request, StreamObserver<ListServicesReply> to) {
-            var spec = SpecBuilder.service("web").build();
-            var learned =
-                    spec.withPlacement(spec.placement().withImagePlatforms(List.of(new Platform("linux", "arm64"))));
-            to.onNext(ListServicesReply.newBuilder()
-                    .addServices(ServiceStateMessage.newBuilder().setSpec(SpecCodec.toMessage(learned)))
-                    .build());
-            to.onCompleted();
-        }
+    private static final ListTasksReply TASKS = ListTasksReply.newBuilder()
+            .addServices(ServiceStateMessage.newBuilder()
+                    .addTasks(TaskCodec.toMessage(
+                            RandomRecords.full(new Random(1)).next(Task.class))))
+            .build();
+
+    private final Server server;
+    private final ManagedChannel channel;
+
+    ResponseFieldFilterTest() throws IOException {
+        var name = UUID.randomUUID().toString();
+        server = InProcessServerBuilder.forName(name)
+                .intercept(new ResponseFieldFilter())
+                .addService(new ControlGrpc.ControlImplBase() {
+                    @Override
+                    public void listTasks(ListTasksRequest request, StreamObserver<ListTasksReply> to) {
+                        to.onNext(TASKS);
+                        to.onCompleted();
+                    }
+                })
+                .addService(new DaemonGrpc.DaemonImplBase() {
+                    @Override
+                    public void status(DaemonStatusRequest request, StreamObserver<DaemonStatusReply> to) {
+                        to.onNext(DaemonStatusReply.newBuilder()
+                                .setVersion("2.0.0")
+                                .build());
+                        to.onCompleted();
+                    }
+                })
+                .build()
+                .start();
+        channel = InProcessChannelBuilder.forName(name).build();
+    }
+
+    @AfterEach
+    void close() {
+        channel.shutdownNow();
+        server.shutdownNow();
     }
 
     @Test
-    void aClientThatDoesNotReportWhatItKnowsGetsWhatClientsKnewAtFirst() throws Exception {
-        var name = UUID.randomUUID().toString();
-        var server = InProcessServerBuilder.forName(name)
-                .intercept(new ResponseFieldFilter())
-                .addService(new Answering())
-                .build()
-                .start();
-        var channel = InProcessChannelBuilder.forName(name).build();
-        try {
-            var old = ControlGrpc.newBlockingStub((io.grpc.Channel) channel);
-            assertThat(platforms(old)).isZero();
-            assertThat(platforms(old.withInterceptors(ReaderFormat.announcer())))
-                    .isEqualTo(1);
-        } finally {
-            channel.shutdownNow();
-            server.shutdownNow();
-        }
+    void aClientGetsTheFieldsOfItsFormat() {
+        assertThat(tasks(reading(ReaderFormat.NEWEST))).isEqualTo(TASKS);
+        assertThat(tasks(reading(13))).isNotEqualTo(TASKS).isEqualTo(FieldFormats.withoutNewerFields(TASKS, 13));
+        assertThat(tasks(channel)).isEqualTo(tasks(reading(13)));
     }
 
-    private static int platforms(ControlGrpc.ControlBlockingStub control) {
-        return control.listServices(ListServicesRequest.getDefaultInstance())
-                .getServices(0)
-                .getSpec()
-                .getPlacement()
-                .getImagePlatformsCount();
+    @Test
+    void anOlderCliGetsOnlyTheDaemonsStatus() {
+        assertThatThrownBy(() -> tasks(reading(12)))
+                .hasMessageContaining("FAILED_PRECONDITION: this CLI is older than 1.5.0");
+        assertThat(DaemonGrpc.newBlockingStub(reading(12))
+                        .status(DaemonStatusRequest.getDefaultInstance())
+                        .getVersion())
+                .isEqualTo("2.0.0");
+    }
+
+    private Channel reading(int format) {
+        var headers = new Metadata();
+        headers.put(
+                Metadata.Key.of("stackctl-reads-format", Metadata.ASCII_STRING_MARSHALLER), Integer.toString(format));
+        return ClientInterceptors.intercept(channel, MetadataUtils.newAttachHeadersInterceptor(headers));
+    }
+
+    private static ListTasksReply tasks(Channel channel) {
+        return ControlGrpc.newBlockingStub(channel).listTasks(ListTasksRequest.getDefaultInstance());
     }
 }

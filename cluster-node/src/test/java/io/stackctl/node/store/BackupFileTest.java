@@ -8,6 +8,7 @@ import io.stackctl.cluster.ClusterId;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Revision;
+import io.stackctl.cluster.format.Feature;
 import io.stackctl.fixtures.RandomRecords;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
@@ -143,10 +144,7 @@ class BackupFileTest {
         assertThatThrownBy(() -> BackupFile.read(layout, PASSPHRASE)).hasMessageContaining("upgrade this node");
 
         var format = written(ClusterState.EMPTY);
-        replace(
-                format,
-                "\nformat " + ClusterState.EMPTY.settings().format() + "\n",
-                "\nformat " + (LogFormat.HIGHEST + 1) + "\n");
+        replace(format, "\nformat " + Feature.MINIMUM_FORMAT + "\n", "\nformat " + (LogFormat.HIGHEST + 1) + "\n");
         assertThatThrownBy(() -> BackupFile.read(format, PASSPHRASE)).hasMessageContaining("upgrade this node");
     }
 

@@ -6,7 +6,9 @@ import io.grpc.Channel;
 import io.grpc.ClientCall;
 import io.grpc.ClientInterceptor;
 import io.grpc.ForwardingClientCall;
+import io.grpc.ForwardingClientCall.SimpleForwardingClientCall;
 import io.grpc.ForwardingClientCallListener;
+import io.grpc.ForwardingClientCallListener.SimpleForwardingClientCallListener;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
@@ -60,6 +62,7 @@ final class FaultyNetwork implements AutoCloseable {
 
     private final String name = UUID.randomUUID().toString();
     private final Set<Link> cut = ConcurrentHashMap.newKeySet();
+    private final Set<Link> fromOlder = ConcurrentHashMap.newKeySet();
     private final Map<NodeId, Server> servers = new ConcurrentHashMap<>();
     private final List<ManagedChannel> channels = new ArrayList<>();
     private final ExecutorService calls = Executors.newVirtualThreadPerTaskExecutor();
@@ -111,7 +114,7 @@ final class FaultyNetwork implements AutoCloseable {
     private synchronized ManagedChannel channel(Link link) {
         var channel = InProcessChannelBuilder.forName(name + link.to)
                 .executor(calls)
-                .intercept(new Loss(link))
+                .intercept(new Loss(link), new OlderVersion(link))
                 .maxInboundMessageSize(Limits.MAX_MESSAGE_BYTES)
                 .build();
         channels.add(channel);
@@ -147,6 +150,58 @@ final class FaultyNetwork implements AutoCloseable {
         cut.clear();
         latency = () -> Duration.ZERO;
         bytesPerSecond = Integer.MAX_VALUE;
+    }
+
+    /** Makes a manager look to another like one of 1.5.0 or earlier, which does not announce its format. */
+    void seemOlder(NodeId older, NodeId observer) {
+        fromOlder.add(new Link(older, observer));
+    }
+
+    void upgradeAll() {
+        fromOlder.clear();
+    }
+
+    private final class OlderVersion implements ClientInterceptor {
+        private final Link link;
+
+        OlderVersion(Link link) {
+            this.link = link;
+        }
+
+        @Override
+        public <Q, R> ClientCall<Q, R> interceptCall(MethodDescriptor<Q, R> method, CallOptions options, Channel next) {
+            return new SimpleForwardingClientCall<>(next.newCall(method, options)) {
+                @Override
+                public void sendMessage(Q request) {
+                    super.sendMessage(asSent(request, link));
+                }
+
+                @Override
+                public void start(Listener<R> listener, Metadata headers) {
+                    super.start(
+                            new SimpleForwardingClientCallListener<>(listener) {
+                                @Override
+                                public void onMessage(R reply) {
+                                    super.onMessage(asSent(reply, new Link(link.to, link.from)));
+                                }
+                            },
+                            headers);
+                }
+            };
+        }
+
+        @SuppressWarnings("unchecked") // Clearing a field does not change the message's type.
+        private <M> M asSent(M message, Link direction) {
+            if (!fromOlder.contains(direction)) {
+                return message;
+            }
+            return switch (message) {
+                case RaftRequest request ->
+                    (M) request.toBuilder().clearReadsFormat().build();
+                case RaftReply reply -> (M) reply.toBuilder().clearReadsFormat().build();
+                default -> message;
+            };
+        }
     }
 
     /** Drops the requests and responses that are sent over a cut link. */

@@ -58,7 +58,8 @@ final class StaleLeaderSession implements AutoCloseable, StreamObserver<ManagerM
                 .setHello(Hello.newBuilder()
                         .setNodeId(member.peer().node().value())
                         .setIncarnation(1)
-                        .setDescription(NodeCodec.toMessage(description)))
+                        .setDescription(
+                                NodeCodec.toMessage(description).toBuilder().setFormats(LogFormat.HIGHEST)))
                 .build());
     }
 

@@ -3,6 +3,7 @@ package io.stackctl.wire;
 import io.grpc.ClientInterceptor;
 import io.grpc.Metadata;
 import io.grpc.stub.MetadataUtils;
+import io.stackctl.cluster.format.Feature;
 import java.util.Optional;
 
 /**
@@ -10,9 +11,6 @@ import java.util.Optional;
  * from their responses.
  */
 public final class ReaderFormat {
-    /** The format assumed for older clients, which send no header. */
-    private static final int FIRST_FORMAT = 1;
-
     /** The newest format that this build knows, in the CLI and in the daemon. */
     public static final int NEWEST = 14;
 
@@ -33,9 +31,9 @@ public final class ReaderFormat {
         Optional.ofNullable(requestHeaders.get(KEY)).ifPresent(value -> forwarded.put(KEY, value));
     }
 
-    /** Returns the caller's newest format from the request headers. */
+    /** Returns the caller's newest format. Calls between daemons have no header, and get the minimum. */
     public static int of(Metadata headers) {
         var value = headers.get(KEY);
-        return value != null && value.matches("[1-9]\\d{0,8}") ? Integer.parseInt(value) : FIRST_FORMAT;
+        return value != null && value.matches("[1-9]\\d{0,8}") ? Integer.parseInt(value) : Feature.MINIMUM_FORMAT;
     }
 }

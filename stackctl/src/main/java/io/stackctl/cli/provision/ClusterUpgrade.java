@@ -125,6 +125,7 @@ public record ClusterUpgrade(
             throws CommandException, ClusterException, InterruptedException {
         var problems = new Problems();
         var nodes = nodes();
+        UpgradePath.check(nodes.nodes());
         var hosts = new ArrayList<>(logins.inspect(addresses, problems));
         for (var node : nodes.nodes()) {
             if (hostOf(node, hosts).isEmpty()) {

@@ -228,6 +228,8 @@ install_node() {
   fi
   if [ "$(daemon info --format '{{.Swarm.LocalNodeState}}' 2>/dev/null)" = active ]; then
     [ "$(installed_version)" != "$version" ] || [ -n "$changes_kind" ] || set -- systemctl restart stackd
+    # The package lets only a single node skip 1.5.0.
+    [ "$(daemon node ls --quiet 2>/dev/null | wc -l)" != 1 ] || export STACKCTL_ONLY_NODE=yes
     process=$(daemon_process)
     with_dns "$@"
     # If policy-rc.d forbade the restart, the daemon has lost its runtime, and its version does not show that.

@@ -3,6 +3,7 @@ package io.stackctl.node.control.leader;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeCondition;
+import io.stackctl.node.store.LogFormat;
 import io.stackctl.node.store.Peer;
 import io.stackctl.standby.NodeShutdown;
 import java.util.Comparator;
@@ -51,6 +52,7 @@ sealed interface VoterPlan {
         // incarnation only after the old one has been removed.
         var missing = desired.stream()
                 .filter(peer -> voters.stream().noneMatch(voter -> voter.node().equals(peer.node())))
+                .filter(peer -> readsTheLog(state, peer))
                 .toList();
         var next = missing.stream().filter(peer -> !failed.contains(peer)).findFirst();
         if (next.isPresent()) {
@@ -92,6 +94,14 @@ sealed interface VoterPlan {
         return state.nodes()
                 .get(voter.node())
                 .filter(node -> node.role() == Node.Role.MANAGER && !node.has(NodeCondition.Kind.DISK_FULL))
+                .isPresent();
+    }
+
+    /** A voter that stops at the log's entries could cost the quorum. A node that has just joined reports its format with its first session. */
+    private static boolean readsTheLog(ClusterState state, Peer peer) {
+        return state.nodes()
+                .get(peer.node())
+                .filter(node -> node.description().maxLogFormat() >= LogFormat.written(state.settings()))
                 .isPresent();
     }
 }

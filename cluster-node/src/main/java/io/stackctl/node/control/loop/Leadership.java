@@ -212,6 +212,7 @@ final class Leadership {
 
     private LoopIteration newIteration(List<Message> messages) {
         var iteration = new LoopIteration(store.state(), clock.now());
+        iteration.add("raise the log format to the minimum", LogFormatSelector.raiseToMinimum(iteration.draft()));
         messages.forEach(message -> process(message, iteration));
         return iteration;
     }

@@ -3,6 +3,7 @@ package io.stackctl.node.control.loop;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Node;
+import io.stackctl.cluster.format.Feature;
 import java.util.List;
 import java.util.Optional;
 
@@ -13,6 +14,17 @@ import java.util.Optional;
  */
 public final class LogFormatSelector {
     private LogFormatSelector() {}
+
+    /**
+     * Returns the change that raises the format to the minimum, which must precede every other change. This manager was
+     * elected by a majority that reads that format, whatever their stored descriptions say.
+     */
+    static List<Change> raiseToMinimum(ClusterState state) {
+        var settings = state.settings();
+        return settings.id().isEmpty() || settings.format() >= Feature.MINIMUM_FORMAT
+                ? List.of()
+                : List.of(new Change.PutSettings(settings.withFormat(Feature.MINIMUM_FORMAT)));
+    }
 
     /** Returns the change that raises the format, if every manager can read a higher format than the current one. */
     static List<Change> changes(ClusterState state) {

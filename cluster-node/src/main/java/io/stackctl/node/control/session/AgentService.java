@@ -10,6 +10,7 @@ import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.TaskId;
 import io.stackctl.cluster.TaskKey;
+import io.stackctl.cluster.format.Feature;
 import io.stackctl.node.control.leader.LeaderAddress;
 import io.stackctl.node.control.leader.Peers;
 import io.stackctl.node.control.loop.ControlLoop;
@@ -30,6 +31,7 @@ import io.stackctl.wire.DecodeException;
 import io.stackctl.wire.Nanos;
 import io.stackctl.wire.NodeCodec;
 import io.stackctl.wire.StatusCodec;
+import io.stackctl.wire.UpgradeContract;
 import io.stackctl.wire.proto.AgentMessage;
 import io.stackctl.wire.proto.AgentsGrpc;
 import io.stackctl.wire.proto.Described;
@@ -249,6 +251,11 @@ public final class AgentService extends AgentsGrpc.AgentsImplBase {
             var existingSession = session(node).flatMap(AgentSession::openSession);
             if (existingSession.isPresent()) {
                 duplicates.admit(node, Caller.host(caller), existingSession.get());
+            }
+            if (hello.getDescription().getFormats() < Feature.MINIMUM_FORMAT) {
+                throw Status.FAILED_PRECONDITION
+                        .withDescription(UpgradeContract.tooOld("the daemon of node " + node))
+                        .asException();
             }
             var description = description(hello.getDescription());
             var local = caller instanceof Caller.Local;

@@ -3,6 +3,7 @@ package io.stackctl.node.control.session;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
+import io.stackctl.node.store.LogFormat;
 import io.stackctl.standby.NodeShutdown;
 import io.stackctl.wire.NodeCodec;
 import io.stackctl.wire.proto.MembershipUpdate;
@@ -38,7 +39,7 @@ final class MembershipFeed {
                 .setIncarnation(incarnation.orElse(node.incarnation()))
                 .setAddress(node.status().address())
                 .setHeartbeatMillis(heartbeat.toMillis())
-                .setFormats(state.settings().format())
+                .setFormats(LogFormat.written(state.settings()))
                 .setRotatesLogs(state.settings().rotatesLogs())
                 .setCleansImages(state.settings().cleansImages())
                 .addAllManagers(managers);

@@ -14,6 +14,7 @@ import com.google.protobuf.Message;
 import io.grpc.ConnectivityState;
 import io.grpc.Context;
 import io.grpc.ManagedChannel;
+import io.stackctl.wire.ReaderFormat;
 import io.stackctl.wire.proto.RaftRequest;
 import java.time.Duration;
 import java.util.Map;
@@ -165,13 +166,15 @@ final class PeerClient implements RpcClient {
         var envelope = RaftRequest.newBuilder()
                 .setCall(Call.of(request).number())
                 .setFrom(self)
+                .setReadsFormat(ReaderFormat.NEWEST)
                 .setTo(peer.getIp())
                 .setAddress(channels.ownAddress())
                 .setBody(((Message) request).toByteString());
         if (Call.isOrdered(request)) {
             append(peer, channel, envelope, waiter, timeout);
         } else {
-            new UnaryCall(request, transit).start(channel, envelope.build(), waiter, deadline(request, timeout));
+            new UnaryCall(request, transit, options.elections())
+                    .start(channel, envelope.build(), waiter, deadline(request, timeout));
         }
     }
 

@@ -13,6 +13,7 @@ import com.google.protobuf.Message;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import io.stackctl.wire.ReaderFormat;
 import io.stackctl.wire.proto.RaftGrpc;
 import io.stackctl.wire.proto.RaftReply;
 import io.stackctl.wire.proto.RaftRequest;
@@ -35,7 +36,11 @@ public final class RaftService extends RaftGrpc.RaftImplBase {
      * @param leaders decides which leaders to accept
      */
     public record Backend(
-            RaftServerService node, PeerChannels channels, SnapshotTransit transit, LeaderFilter leaders) {}
+            RaftServerService node,
+            PeerChannels channels,
+            SnapshotTransit transit,
+            LeaderFilter leaders,
+            ElectionRule elections) {}
 
     /**
      * @param self this peer's name, without the port
@@ -60,6 +65,7 @@ public final class RaftService extends RaftGrpc.RaftImplBase {
             handle(request, reply -> {
                 replies.onNext(RaftReply.newBuilder()
                         .setSequence(request.getSequence())
+                        .setReadsFormat(ReaderFormat.NEWEST)
                         .setBody(reply.toByteString())
                         .build());
                 replies.onCompleted();
@@ -140,6 +146,12 @@ public final class RaftService extends RaftGrpc.RaftImplBase {
                 replies.accept(error(call.get().emptyReply(), RaftError.EPERM, self + " " + refusal.get()));
                 return;
             }
+        }
+        // A transfer skips the pre-vote, so it would depose the leader for an election that this manager cannot win.
+        if (call.get() == Call.TIMEOUT_NOW
+                && !raft.get().elections.acceptsSupport(request.getFrom(), request.getReadsFormat())) {
+            replies.accept(error(call.get().emptyReply(), RaftError.EPERM, self + " cannot lead older managers"));
+            return;
         }
         PeerNames.node(request.getFrom())
                 .filter(_ -> !request.getAddress().isEmpty())

@@ -11,10 +11,12 @@ public final class TransportOptions extends NodeOptions {
     private final String self;
     private final PeerChannels channels;
     private final SnapshotTransit transit;
+    private final ElectionRule elections;
     private final ReplicationThrottle throttle = new ReplicationThrottle();
 
     /** @param self this peer's name, without the port */
-    public TransportOptions(String self, PeerChannels channels, SnapshotTransit transit) {
+    public TransportOptions(String self, PeerChannels channels, SnapshotTransit transit, ElectionRule elections) {
+        this.elections = elections;
         this.self = self;
         this.channels = channels;
         this.transit = transit;
@@ -38,5 +40,9 @@ public final class TransportOptions extends NodeOptions {
 
     SnapshotTransit transit() {
         return transit;
+    }
+
+    ElectionRule elections() {
+        return elections;
     }
 }

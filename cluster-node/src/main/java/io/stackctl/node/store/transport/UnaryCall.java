@@ -21,8 +21,10 @@ import java.util.concurrent.TimeUnit;
 final class UnaryCall {
     private final Object request;
     private final SnapshotTransit transit;
+    private final ElectionRule elections;
 
-    UnaryCall(Object request, SnapshotTransit transit) {
+    UnaryCall(Object request, SnapshotTransit transit, ElectionRule elections) {
+        this.elections = elections;
         this.request = request;
         this.transit = transit;
     }
@@ -39,6 +41,11 @@ final class UnaryCall {
         ClientCalls.asyncUnaryCall(call, envelope, new StreamObserver<>() {
             @Override
             public void onNext(RaftReply reply) {
+                if (Call.of(request) == Call.REQUEST_VOTE
+                        && !elections.acceptsSupport(envelope.getTo(), reply.getReadsFormat())) {
+                    waiter.accept(null, new RemotingException("the vote of an older manager does not count"));
+                    return;
+                }
                 try {
                     waiter.accept(read(reply), null);
                 } catch (InvalidProtocolBufferException malformed) {

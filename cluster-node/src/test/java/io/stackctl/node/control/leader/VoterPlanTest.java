@@ -7,6 +7,7 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeCondition;
 import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.format.Feature;
 import io.stackctl.node.store.Peer;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Platform;
@@ -24,6 +25,10 @@ class VoterPlanTest {
     private ClusterState state = ClusterState.EMPTY;
 
     private void node(Peer peer, Node.Role role) {
+        node(peer, role, Feature.MINIMUM_FORMAT);
+    }
+
+    private void node(Peer peer, Node.Role role, int format) {
         state = state.with(new Change.PutNode(new Node(
                 peer.node(),
                 peer.incarnation(),
@@ -36,7 +41,7 @@ class VoterPlanTest {
                         1,
                         1,
                         Immutable.emptyMap(),
-                        1,
+                        format,
                         Optional.empty()),
                 new Node.NodeStatus(Node.State.READY, "", ""),
                 Instant.EPOCH,
@@ -55,6 +60,16 @@ class VoterPlanTest {
         assertThat(next(A)).contains(new VoterPlan.Add(B));
         assertThat(next(A, B)).contains(new VoterPlan.Add(C));
         assertThat(next(A, B, C)).isEmpty();
+    }
+
+    @Test
+    void aManagerVotesOnlyOnceItIsKnownToReadTheLog() {
+        node(A, Node.Role.MANAGER);
+        node(B, Node.Role.MANAGER, 0);
+        node(C, Node.Role.MANAGER, 12);
+
+        assertThat(next(A)).isEmpty();
+        assertThat(next(A, C)).isEmpty();
     }
 
     @Test

@@ -74,8 +74,20 @@ class LogFormatSelectorTest {
                 .isEqualTo(expected);
     }
 
+    @ParameterizedTest
+    @CsvSource({"1, 13", "12, 13", "13, 13", "14, 14"})
+    void aDeadManagerDoesNotHoldTheFormatBelowTheMinimum(int written, int expected) {
+        var before = state(written, "14 14 " + written, 14);
+
+        assertThat(before.with(LogFormatSelector.raiseToMinimum(before))
+                        .settings()
+                        .format())
+                .isEqualTo(expected);
+    }
+
     @Test
     void beforeThereIsAClusterNothingIsDecided() {
+        assertThat(LogFormatSelector.raiseToMinimum(ClusterState.EMPTY)).isEmpty();
         assertThat(LogFormatSelector.changes(ClusterState.EMPTY)).isEmpty();
     }
 

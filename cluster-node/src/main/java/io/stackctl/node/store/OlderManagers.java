@@ -1,0 +1,54 @@
+package io.stackctl.node.store;
+
+import io.stackctl.cluster.format.Feature;
+import io.stackctl.node.store.transport.ElectionRule;
+import io.stackctl.wire.UpgradeContract;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.IntSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps this manager from leading a majority that cannot read what it writes. Until the cluster has the minimum format,
+ * only the votes of managers that announce that format count. This manager still follows and votes, so older managers
+ * keep their quorum. A sole voter needs no votes.
+ */
+final class OlderManagers implements ElectionRule {
+    private static final Logger LOG = LoggerFactory.getLogger(OlderManagers.class);
+
+    private final IntSupplier stateFormat;
+    private final AtomicReference<Optional<String>> problem = new AtomicReference<>(Optional.empty());
+    private volatile int logFormat;
+
+    OlderManagers(IntSupplier stateFormat) {
+        this.stateFormat = stateFormat;
+    }
+
+    /** Records the format of the log's last entry. After a restart, the state lags behind the log until there is a leader. */
+    void logOpened(int format) {
+        logFormat = format;
+    }
+
+    @Override
+    public boolean acceptsSupport(String peer, int readsFormat) {
+        if (readsFormat >= Feature.MINIMUM_FORMAT || hasMinimumFormat()) {
+            return true;
+        }
+        String text = "this manager cannot become the leader with the vote of " + peer
+                + ", which runs an earlier version. " + UpgradeContract.CLUSTER_TOO_OLD;
+        if (problem.getAndSet(Optional.of(text)).isEmpty()) {
+            LOG.warn("{}", text);
+        }
+        return false;
+    }
+
+    /** Explains what to do, if this manager has had to ignore a vote and still would. */
+    Optional<String> problem() {
+        return hasMinimumFormat() ? Optional.empty() : problem.get();
+    }
+
+    private boolean hasMinimumFormat() {
+        return Math.max(logFormat, stateFormat.getAsInt()) >= Feature.MINIMUM_FORMAT;
+    }
+}
