@@ -6,6 +6,7 @@ import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.Server;
 import io.grpc.Status;
+import io.grpc.StatusException;
 import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.inprocess.InProcessServerBuilder;
 import io.grpc.stub.StreamObserver;
@@ -101,7 +102,7 @@ public final class FakeCluster implements AutoCloseable {
     volatile Optional<Status> planFailure = Optional.empty();
 
     /** Errors that UpdateNode calls return, in order, before one succeeds. */
-    final List<Status> nodeUpdateFailures = new CopyOnWriteArrayList<>();
+    final List<StatusException> nodeUpdateFailures = new CopyOnWriteArrayList<>();
 
     public final List<DeployRequest> deploys = new CopyOnWriteArrayList<>();
     final List<CreateContentRequest> created = new CopyOnWriteArrayList<>();
@@ -430,7 +431,7 @@ public final class FakeCluster implements AutoCloseable {
             if (nodeUpdateFailures.isEmpty()) {
                 respond(to, UpdateNodeReply.newBuilder().setChanged(true).build());
             } else {
-                to.onError(nodeUpdateFailures.removeFirst().asException());
+                to.onError(nodeUpdateFailures.removeFirst());
             }
         }
 

@@ -12,8 +12,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** The managers of {@link FakeCluster} read only log format 1. */
 class OlderClusterTest {
     private static final String PLAIN = "services:\n  web:\n    image: app:1\n";
-    private static final String SCHEDULED =
-            PLAIN + "    x-schedule: \"0 3 * * *\"\n    deploy: {mode: replicated-job}\n";
 
     private final FakeCluster cluster = new FakeCluster();
 
@@ -30,16 +28,13 @@ class OlderClusterTest {
     }
 
     @Test
-    void aKeyThatTheManagersWouldIgnoreIsRefusedBeforeItIsSent() throws IOException {
+    void aFieldThatTheManagersWouldIgnoreIsRefusedBeforeItIsSent() {
         cluster.guarded = true;
-        var deploy = CommandRun.of(cluster, "deploy", "-d", "-c", file(SCHEDULED), "demo");
-        assertThat(deploy.err())
-                .contains("manager node-b is older than this CLI and would ignore stack.services[demo_web].schedule. "
+        var rollback = CommandRun.of(cluster, "service", "rollback", "-d", "--keep-secrets", "demo_web");
+        assertThat(rollback.err())
+                .contains("manager node-b is older than this CLI and would ignore keep_secrets. "
                         + "Nothing was changed. Upgrade the daemon on all managers, or remove the setting");
-        assertThat(deploy.code()).isEqualTo(1);
-        assertThat(CommandRun.of(cluster, "diff", "-c", file(SCHEDULED), "demo").err())
-                .contains("would ignore");
-        assertThat(cluster.deploys).isEmpty();
+        assertThat(rollback.code()).isEqualTo(1);
     }
 
     @Test

@@ -12,6 +12,7 @@ import io.stackctl.wire.proto.ImagesGrpc;
 import io.stackctl.wire.proto.ListImagesReply;
 import io.stackctl.wire.proto.ListImagesRequest;
 import io.stackctl.wire.proto.ListedImage;
+import io.stackctl.wire.proto.PairMessage;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -107,6 +108,9 @@ class ProjectImagesTest {
         cluster.plan = cluster.plan.toBuilder()
                 .clearWarnings()
                 .addUnchecked("demo_web")
+                .clearUnresolvedImages()
+                .addUnresolvedImages(
+                        PairMessage.newBuilder().setName("private/web:1").setValue(reason))
                 .addWarnings("cannot resolve the digest of image private/web:1 for service demo_web: " + reason)
                 .build();
     }

@@ -35,7 +35,7 @@ public final class LogFormat {
 
     /** {@code format} is the cluster's current format, which every manager can read. */
     static byte[] encode(Transaction transaction, int format) {
-        var message = TransactionCodec.toMessage(transaction, format).toByteArray();
+        var message = TransactionCodec.toBytes(transaction);
         return ByteBuffer.allocate(Short.BYTES + message.length)
                 .putShort((short) format)
                 .put(message)

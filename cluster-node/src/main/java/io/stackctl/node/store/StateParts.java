@@ -49,19 +49,16 @@ final class StateParts {
     /** Holds one part in memory at a time. */
     void write(DataOutputStream output, Snapshot snapshot) throws IOException {
         write(output, HEAD, head(snapshot));
-        long count = write(
-                output,
-                snapshot.state().asChanges().iterator(),
-                LogFormat.written(snapshot.state().settings()));
+        long count = write(output, snapshot.state().asChanges().iterator());
         write(output, END, ByteBuffer.allocate(Long.BYTES).putLong(count).array());
     }
 
-    private long write(DataOutputStream output, Iterator<Change> changes, int format) throws IOException {
+    private long write(DataOutputStream output, Iterator<Change> changes) throws IOException {
         long count = 0;
         // Two concatenated encoded lists of changes decode as one combined list.
         var buffer = new ByteArrayOutputStream();
         while (changes.hasNext()) {
-            buffer.write(ChangeCodec.toBytes(List.of(changes.next()), format));
+            buffer.write(ChangeCodec.toBytes(List.of(changes.next())));
             count++;
             if (buffer.size() >= StoreLimits.SNAPSHOT_PART_BYTES || !changes.hasNext()) {
                 write(output, CHANGES, buffer.toByteArray());

@@ -30,7 +30,7 @@ sealed interface TransactionDryRun {
     static TransactionDryRun of(ClusterState state, Transaction transaction) {
         int format = format(state, transaction);
         var newerField = format < LogFormat.HIGHEST
-                ? FieldFormats.newerField(TransactionCodec.toMessage(transaction, format), format)
+                ? FieldFormats.newerField(TransactionCodec.toMessage(transaction), format)
                 : Optional.<String>empty();
         if (newerField.isPresent()) {
             return refused(
@@ -44,7 +44,7 @@ sealed interface TransactionDryRun {
                         + StoreLimits.MAX_TRANSACTION_BYTES);
             }
             var decoded = LogFormat.decode(entry);
-            if (!decoded.equals(transaction) && !survivesNewestFormat(transaction)) {
+            if (!decoded.equals(transaction)) {
                 return refused(
                         "the change differs after encoding and decoding; it may contain text that is not valid Unicode");
             }
@@ -72,11 +72,6 @@ sealed interface TransactionDryRun {
                 .filter(settings -> settings.id().isPresent())
                 .findFirst()
                 .orElse(state.settings()));
-    }
-
-    /** An earlier format holds reasons only as text, which may decode to less detail. Only that loss is acceptable. */
-    private static boolean survivesNewestFormat(Transaction transaction) throws DecodeException {
-        return TransactionCodec.fromBytes(TransactionCodec.toBytes(transaction)).equals(transaction);
     }
 
     private static TransactionDryRun refused(String reason) {

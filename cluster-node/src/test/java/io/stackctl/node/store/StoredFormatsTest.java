@@ -12,7 +12,6 @@ import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.Transaction;
 import io.stackctl.cluster.reason.ForeignWriter;
-import io.stackctl.cluster.reason.TaskWarning;
 import io.stackctl.cluster.standby.StandbyState;
 import io.stackctl.fixtures.RandomRecords;
 import java.nio.file.Files;
@@ -134,15 +133,6 @@ class StoredFormatsTest {
         assertThat(standby(stored).copy()).contains(CONFIRMED_COPY);
         assertThat(task(stored).status().typedWarnings()).containsExactly(WRITER.warning());
         assertThat(stored).isEqualTo(format12Samples());
-    }
-
-    @Test
-    void aForeignWriterThatFormat11StoredAsTextIsRecognized() throws Exception {
-        Transaction stored = LogFormat.decode(LogFormat.encode(format12Samples(), 11));
-
-        TaskWarning warning = task(stored).status().typedWarnings().getFirst();
-        assertThat(warning.storedWriter()).isEmpty();
-        assertThat(warning.decoded()).isEqualTo(WRITER.warning());
     }
 
     @Test

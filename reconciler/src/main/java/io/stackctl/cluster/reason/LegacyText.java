@@ -2,8 +2,6 @@ package io.stackctl.cluster.reason;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -29,8 +27,6 @@ public final class LegacyText {
     private static final Pattern REQUESTED = Pattern.compile("rolled back(?: to revision (\\d{1,18}))? on request");
     private static final Pattern RELEASE_UNDONE =
             Pattern.compile("rolled back to revision (\\d{1,18})(?:: revision (\\d{1,18}) failed)?");
-    private static final Pattern UNRESOLVED_IMAGE =
-            Pattern.compile("(?s)cannot resolve the digest of image (\\S+) for .*?: (.*)");
     private static final String HELD_BACK = "held back by ";
     private static final String REMEDY_SEPARATOR = "; ";
 
@@ -136,45 +132,8 @@ public final class LegacyText {
                 text.substring(0, separator), Optional.of(text.substring(separator + REMEDY_SEPARATOR.length())));
     }
 
-    /** Whether an error says that a service was changed concurrently. */
-    public static boolean isOutOfSequence(String error) {
-        return error.startsWith("update out of sequence");
-    }
-
-    /** Whether an error about an existing object concerns a network. */
-    public static boolean isAboutExistingNetwork(String error) {
-        return error.startsWith("network with name ");
-    }
-
-    /** Whether an error about an existing object concerns a service. */
-    public static boolean isAboutExistingService(String error) {
-        return error.startsWith("service ");
-    }
-
-    /** Whether a manager's problem with a peer says that the peer denied the call. */
-    public static boolean isPermissionDenied(String problem) {
-        return problem.startsWith("Permission denied");
-    }
-
     /** Splits a violation of the deploy role into the setting and its remedy. A truncated one may lack the remedy. */
     public static List<String> violationParts(String violation) {
         return List.of(violation.split("; (?=an admin can)", 2));
-    }
-
-    /** Whether an error says that the calling node is not a manager. */
-    public static boolean isCallerNotAManager(String error) {
-        return error.endsWith(" is not a manager");
-    }
-
-    /** The registry's error for each image that a plan's warnings report as unresolved. */
-    public static SortedMap<String, String> unresolvedImages(List<String> warnings) {
-        var errors = new TreeMap<String, String>();
-        for (String warning : warnings) {
-            Matcher match = UNRESOLVED_IMAGE.matcher(warning);
-            if (match.matches()) {
-                errors.putIfAbsent(match.group(1), match.group(2));
-            }
-        }
-        return errors;
     }
 }

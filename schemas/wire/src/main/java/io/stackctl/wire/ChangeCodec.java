@@ -22,11 +22,11 @@ import java.util.List;
 public final class ChangeCodec {
     private ChangeCodec() {}
 
-    /** Serializes changes as one part of a snapshot of the given format, which may hold reasons only as text. */
-    public static byte[] toBytes(List<Change> changes, int format) {
+    /** Serializes changes as one part of a snapshot. */
+    public static byte[] toBytes(List<Change> changes) {
         var message = ChangesMessage.newBuilder();
         changes.forEach(change -> message.addChanges(toMessage(change)));
-        return FieldFormats.withoutNewerReasons(message.build(), format).toByteArray();
+        return message.build().toByteArray();
     }
 
     public static List<Change> fromBytes(byte[] bytes) throws DecodeException {

@@ -10,14 +10,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Predicate;
 
 /**
  * Finds and removes fields that were added in later Raft log formats, which the proto files mark with {@code (since)}.
  * A reader of an older format rejects a message with such a field, so writers check here first.
  */
 public final class FieldFormats {
-    private static final int FIRST_FORMAT = 1;
 
     /** Caches, per message type, the highest format of any field at any depth. */
     private static final Map<Descriptor, Integer> NEWEST = new ConcurrentHashMap<>();
@@ -69,36 +67,24 @@ public final class FieldFormats {
     }
 
     /** Returns the message without the fields that readers of {@code format} do not know. */
-    public static <M extends Message> M withoutNewerFields(M message, int format) {
-        return strip(message, format, _ -> true);
-    }
-
-    /**
-     * Returns the message without the typed reasons that {@code format} holds only as text. Other newer fields remain,
-     * because dropping them would lose data.
-     */
-    static <M extends Message> M withoutNewerReasons(M message, int format) {
-        return strip(message, format, field -> field.getOptions().getExtension(FieldFormatOptions.hasLegacyText));
-    }
-
     @SuppressWarnings("unchecked") // A message's builder builds a message of the same type.
-    private static <M extends Message> M strip(M message, int format, Predicate<FieldDescriptor> removable) {
+    public static <M extends Message> M withoutNewerFields(M message, int format) {
         if (find(message, format, "").isEmpty()) {
             return message;
         }
         Message.Builder builder = message.toBuilder();
         for (var entry : message.getAllFields().entrySet()) {
             var field = entry.getKey();
-            if (since(field) > format && removable.test(field)) {
+            if (since(field) > format) {
                 builder.clearField(field);
             } else if (field.getJavaType() == FieldDescriptor.JavaType.MESSAGE
                     && newest(field.getMessageType()) > format) {
                 if (field.isRepeated()) {
                     builder.clearField(field);
                     children(field, entry.getValue())
-                            .forEach(child -> builder.addRepeatedField(field, strip(child, format, removable)));
+                            .forEach(child -> builder.addRepeatedField(field, withoutNewerFields(child, format)));
                 } else {
-                    builder.setField(field, strip((Message) entry.getValue(), format, removable));
+                    builder.setField(field, withoutNewerFields((Message) entry.getValue(), format));
                 }
             }
         }
@@ -114,8 +100,9 @@ public final class FieldFormats {
                 : List.of((Message) value);
     }
 
+    /** Zero for a field that every supported peer knows. */
     private static int since(FieldDescriptor field) {
-        return Math.max(FIRST_FORMAT, field.getOptions().getExtension(FieldFormatOptions.since));
+        return field.getOptions().getExtension(FieldFormatOptions.since);
     }
 
     /** Returns the highest format of any field at any depth. */
@@ -130,7 +117,7 @@ public final class FieldFormats {
     }
 
     private static int newest(Descriptor type, Set<Descriptor> seen) {
-        int newest = FIRST_FORMAT;
+        int newest = 0;
         if (seen.add(type)) {
             for (var field : type.getFields()) {
                 newest = Math.max(newest, since(field));

@@ -1,10 +1,8 @@
 package io.stackctl.wire;
 
 import io.grpc.Metadata;
-import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.protobuf.ProtoUtils;
-import io.stackctl.cluster.reason.LegacyText;
 import io.stackctl.wire.proto.Problem;
 import io.stackctl.wire.proto.ProblemKind;
 
@@ -25,27 +23,10 @@ public final class ProblemTrailer {
         return trailers;
     }
 
-    /** The kind of the failure. An older daemon sends no trailer for some kinds, which its description then shows. */
+    /** The kind of the failure, which is unspecified if it has no trailer. */
     public static ProblemKind kind(StatusRuntimeException failure) {
         Metadata trailers = failure.getTrailers();
         Problem problem = trailers == null ? null : trailers.get(KEY);
-        return problem == null ? legacyKind(failure.getStatus()) : problem.getKind();
-    }
-
-    private static ProblemKind legacyKind(Status status) {
-        String description = String.valueOf(status.getDescription());
-        boolean exists = status.getCode() == Status.Code.ALREADY_EXISTS;
-        if (exists && LegacyText.isAboutExistingNetwork(description)) {
-            return ProblemKind.PROBLEM_KIND_NETWORK_EXISTS;
-        }
-        if (exists && LegacyText.isAboutExistingService(description)) {
-            return ProblemKind.PROBLEM_KIND_SERVICE_EXISTS;
-        }
-        if (LegacyText.isOutOfSequence(description)) {
-            return ProblemKind.PROBLEM_KIND_OUT_OF_SEQUENCE;
-        }
-        return LegacyText.isCallerNotAManager(description)
-                ? ProblemKind.PROBLEM_KIND_CALLER_NOT_A_MANAGER
-                : ProblemKind.PROBLEM_KIND_UNSPECIFIED;
+        return problem == null ? ProblemKind.PROBLEM_KIND_UNSPECIFIED : problem.getKind();
     }
 }

@@ -4,7 +4,6 @@ import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.Task;
-import io.stackctl.cluster.reason.LegacyText;
 import io.stackctl.plan.DataLoss;
 import io.stackctl.plan.PlanStep;
 import io.stackctl.plan.StackPlan;
@@ -59,10 +58,8 @@ public final class ResponseCodec {
         return Decoding.decodeValues(message, NodeCodec::read);
     }
 
-    /** The registry's error for each image whose digest could not be resolved. An older daemon sends only warnings. */
+    /** The registry's error for each image whose digest could not be resolved. */
     public static SortedMap<String, String> unresolvedImages(PlanMessage plan) throws DecodeException {
-        return plan.getUnresolvedImagesCount() > 0
-                ? Pairs.fromMessages(plan.getUnresolvedImagesList())
-                : LegacyText.unresolvedImages(plan.getWarningsList());
+        return Pairs.fromMessages(plan.getUnresolvedImagesList());
     }
 }

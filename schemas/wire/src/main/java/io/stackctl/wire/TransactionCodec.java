@@ -18,11 +18,6 @@ public final class TransactionCodec {
         return fromMessage(Decoding.parse(TransactionMessage.parser(), bytes));
     }
 
-    /** Converts a transaction for a log of the given format, which may hold reasons only as text. */
-    public static TransactionMessage toMessage(Transaction transaction, int format) {
-        return FieldFormats.withoutNewerReasons(toMessage(transaction), format);
-    }
-
     public static TransactionMessage toMessage(Transaction transaction) {
         var message = TransactionMessage.newBuilder()
                 .setBasedOn(transaction.basedOn().value())

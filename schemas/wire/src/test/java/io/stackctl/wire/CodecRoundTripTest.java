@@ -60,7 +60,7 @@ class CodecRoundTripTest {
     void everyComponentOfAChangeIsCarried(Class<? extends Change> kind) throws DecodeException {
         for (int seed = 0; seed < DRAWS; seed++) {
             var change = RandomRecords.full(new Random(seed)).next(kind);
-            assertThat(ChangeCodec.fromBytes(ChangeCodec.toBytes(List.of(change, change), ReaderFormat.NEWEST)))
+            assertThat(ChangeCodec.fromBytes(ChangeCodec.toBytes(List.of(change, change))))
                     .as("seed %d", seed)
                     .containsExactly(change, change);
         }

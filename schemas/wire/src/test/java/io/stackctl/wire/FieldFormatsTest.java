@@ -7,40 +7,41 @@ import io.stackctl.cluster.Task;
 import io.stackctl.fixtures.RandomRecords;
 import io.stackctl.wire.proto.ExecInput;
 import io.stackctl.wire.proto.TransactionMessage;
-import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Checks that fields of newer log formats are withheld from readers of older formats. */
 class FieldFormatsTest {
-    /** A task with only the fields of format 1. */
+    /** A task with only the fields of format 13. */
     private Task task = RandomRecords.full(new Random(1)).next(Task.class);
 
     @BeforeEach
-    void keepWhatTheFirstFormatHas() throws DecodeException {
-        var message = FieldFormats.withoutNewerFields(ChangeCodec.toMessage(new Change.PutTask(task)), 1);
+    void keepWhatFormat13Has() throws DecodeException {
+        var message = FieldFormats.withoutNewerFields(ChangeCodec.toMessage(new Change.PutTask(task)), 13);
         task = ((Change.PutTask) ChangeCodec.fromMessage(message)).task();
     }
 
-    private Change put(List<String> warnings) {
-        return new Change.PutTask(task.reporting(task.status().warning(warnings)));
+    private Change put(Map<String, String> storage) {
+        return new Change.PutTask(task.reporting(task.status().withWrittenStorage(new TreeMap<>(storage))));
     }
 
     @Test
     void aNewerFieldIsFoundAtWhateverDepth() {
-        var message = ChangeCodec.toMessage(put(List.of("no memory controller")));
-        assertThat(FieldFormats.newerField(message, 1)).contains("Status.warnings");
-        assertThat(FieldFormats.newerField(message, 2)).isEmpty();
-        assertThat(FieldFormats.withoutNewerFields(message, 2)).isSameAs(message);
+        var message = ChangeCodec.toMessage(put(Map.of("/data", "v1")));
+        assertThat(FieldFormats.newerField(message, 13)).contains("Status.written_storage");
+        assertThat(FieldFormats.newerField(message, 14)).isEmpty();
+        assertThat(FieldFormats.withoutNewerFields(message, 14)).isSameAs(message);
     }
 
     @Test
     void withoutItTheRestIsAsItWas() throws DecodeException {
-        var message = FieldFormats.withoutNewerFields(ChangeCodec.toMessage(put(List.of("no memory controller"))), 1);
-        assertThat(FieldFormats.newerField(message, 1)).isEmpty();
-        assertThat(ChangeCodec.fromMessage(message)).isEqualTo(put(List.of()));
+        var message = FieldFormats.withoutNewerFields(ChangeCodec.toMessage(put(Map.of("/data", "v1"))), 13);
+        assertThat(FieldFormats.newerField(message, 13)).isEmpty();
+        assertThat(ChangeCodec.fromMessage(message)).isEqualTo(put(Map.of()));
     }
 
     @Test

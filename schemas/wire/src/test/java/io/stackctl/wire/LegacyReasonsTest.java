@@ -3,18 +3,21 @@ package io.stackctl.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
-import io.grpc.Status;
+import com.google.protobuf.Message;
 import io.stackctl.cluster.Birth;
-import io.stackctl.cluster.Change;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.StackRevision;
+import io.stackctl.cluster.Task;
+import io.stackctl.cluster.reason.ForeignWriter;
 import io.stackctl.cluster.reason.RevisionOrigin;
 import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.cluster.reason.RolloutCause.TaskFailed.Action;
+import io.stackctl.cluster.reason.TaskError;
+import io.stackctl.cluster.reason.WaitReason;
 import io.stackctl.fixtures.RandomRecords;
-import io.stackctl.wire.proto.ChangesMessage;
-import io.stackctl.wire.proto.ProblemKind;
+import io.stackctl.wire.proto.PhaseMessage;
+import io.stackctl.wire.proto.StatusMessage;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -23,10 +26,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The sentences here are those that 1.0.0 stores and reads. They must not change while it can be in a cluster. */
+/** The sentences here are those that 1.0.0 stored. Every later version must decode them. */
 class LegacyReasonsTest {
     private static final String DUE_TO = " due to failure or early termination of task t1";
 
@@ -63,7 +65,7 @@ class LegacyReasonsTest {
 
     @ParameterizedTest
     @MethodSource("causes")
-    void aRolloutCauseSurvivesFormat8AsItsSentence(String sentence, RolloutCause cause) throws Exception {
+    void aRolloutCauseOfFormat8IsDecodedFromItsSentence(String sentence, RolloutCause cause) throws Exception {
         assertThat(cause.text()).isEqualTo(sentence);
         assertThat(cause.isRequested()).isEqualTo(sentence.endsWith(" on request"));
         assertThat(cause.failedTask().isPresent()).isEqualTo(sentence.contains(DUE_TO));
@@ -72,12 +74,10 @@ class LegacyReasonsTest {
                         Progress.Direction.BACK, Instant.EPOCH, records.next(Birth.class), Optional.of(cause), 1),
                 new Progress.Paused(Progress.Direction.FORWARD, cause, Instant.EPOCH),
                 new Progress.RolledBack(cause, Instant.EPOCH))) {
-            List<Change> changes =
-                    List.of(new Change.PutService(serviceOfFormat8().with(progress)));
-            byte[] stored = ChangeCodec.toBytes(changes, 8);
-            assertThat(FieldFormats.newerField(ChangesMessage.parseFrom(stored), 8))
-                    .isEmpty();
-            assertThat(ChangeCodec.fromBytes(stored)).isEqualTo(changes);
+            Service service = records.next(Service.class).with(progress);
+            assertThat(ServiceCodec.fromMessage(without(ServiceCodec.toMessage(service), "cause"))
+                            .progress())
+                    .isEqualTo(progress);
         }
     }
 
@@ -117,42 +117,44 @@ class LegacyReasonsTest {
         }
         assertThat(StackCodec.fromMessage(stored.build()).origin()).isEqualTo(new RevisionOrigin.Requested());
 
-        StackRevision migrated = StackCodec.fromMessage(FieldFormats.withoutNewerReasons(stored.build(), 8));
+        StackRevision migrated = StackCodec.fromMessage(stored.clearOrigin().build());
         assertThat(migrated.origin()).isEqualTo(origin);
         assertThat(StackCodec.fromMessage(StackCodec.toMessage(migrated))).isEqualTo(migrated);
     }
 
-    @ParameterizedTest
-    @CsvSource({"9,", "12,", "13, exit 3"})
-    void theFailureOfARollbacksTaskIsDroppedBelowFormat13(int format, String kept) throws DecodeException {
-        var origin = new RevisionOrigin.AutomaticRollback(Optional.of("t1"), Optional.of("exit 3"));
-        var stored = StackCodec.toMessage(records.next(StackRevision.class)).toBuilder()
-                .setOrigin(StackCodec.originToMessage(origin))
-                .build();
+    @Test
+    void aTaskOfFormat8IsDecodedFromItsSentences() throws DecodeException {
+        var writer = new ForeignWriter("backup", "data");
+        var reason = new WaitReason.Storage("volume data", "db");
+        var message = TaskCodec.toMessage(records.next(Task.class)).toBuilder()
+                .clearWaitReason()
+                .setWaiting(reason.text());
+        message.setStatus(StatusMessage.newBuilder()
+                .setPhase(PhaseMessage.PHASE_STARTING)
+                .setAt(Scalars.toMessage(Instant.EPOCH))
+                .setMessage("starting")
+                .setError("unhealthy: 503")
+                .addWarnings(writer.warning().text()));
 
-        StackRevision read = StackCodec.fromMessage(FieldFormats.withoutNewerReasons(stored, format));
+        Task task = TaskCodec.fromMessage(message.build());
 
-        assertThat(read.origin())
-                .isEqualTo(new RevisionOrigin.AutomaticRollback(Optional.of("t1"), Optional.ofNullable(kept)));
+        assertThat(task.waitReason()).contains(reason);
+        assertThat(task.status().typedError()).contains(new TaskError.Unhealthy("503"));
+        assertThat(task.status().activity().isProcessStarted()).isTrue();
+        assertThat(ForeignWriter.of(task.status().typedWarnings().getFirst())).contains(writer);
     }
 
-    @ParameterizedTest
-    @CsvSource({
-        "FAILED_PRECONDITION, update out of sequence: service web was changed, PROBLEM_KIND_OUT_OF_SEQUENCE",
-        "ALREADY_EXISTS, network with name front already exists, PROBLEM_KIND_NETWORK_EXISTS",
-        "ALREADY_EXISTS, service web already exists, PROBLEM_KIND_SERVICE_EXISTS",
-        "NOT_FOUND, service web not found, PROBLEM_KIND_UNSPECIFIED",
-        "PERMISSION_DENIED, Permission denied: node n1 is not a manager, PROBLEM_KIND_CALLER_NOT_A_MANAGER"
-    })
-    void anErrorsDescriptionDecidesItsKindOnlyWithoutATrailer(Status.Code code, String description, ProblemKind kind) {
-        Status status = code.toStatus().withDescription(description);
-        assertThat(ProblemTrailer.kind(status.asRuntimeException())).isEqualTo(kind);
-        assertThat(ProblemTrailer.kind(status.asRuntimeException(ProblemTrailer.of(ProblemKind.PROBLEM_KIND_LOCKED))))
-                .isEqualTo(ProblemKind.PROBLEM_KIND_LOCKED);
-    }
-
-    private Service serviceOfFormat8() throws DecodeException {
-        return ServiceCodec.fromMessage(
-                FieldFormats.withoutNewerFields(ServiceCodec.toMessage(records.next(Service.class)), 8));
+    /** Clears the fields with the name at any depth, except within lists. */
+    @SuppressWarnings("unchecked") // A message's builder builds a message of the same type.
+    private static <M extends Message> M without(M message, String name) {
+        Message.Builder builder = message.toBuilder();
+        message.getAllFields().forEach((field, value) -> {
+            if (field.getName().equals(name)) {
+                builder.clearField(field);
+            } else if (value instanceof Message child) {
+                builder.setField(field, without(child, name));
+            }
+        });
+        return (M) builder.build();
     }
 }

@@ -55,10 +55,9 @@ class TransitCodecTest {
     }
 
     @Test
-    void aCompleteListReplacesTheKnownNodesAndSuitsOlderAgents() throws DecodeException {
+    void aCompleteListReplacesTheKnownNodes() throws DecodeException {
         var message = TransitCodec.toMessage(AFTER, Optional.empty(), Comparisons.UNCACHED);
 
         assertThat(TransitCodec.fromMessage(message, Optional.of(BEFORE))).isEqualTo(AFTER);
-        assertThat(FieldFormats.newerField(message, 6)).isEmpty();
     }
 }

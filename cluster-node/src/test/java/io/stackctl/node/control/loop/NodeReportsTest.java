@@ -15,7 +15,6 @@ import io.stackctl.fixtures.NodeBuilder;
 import io.stackctl.node.store.LogFormat;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.wire.ConditionReport;
-import io.stackctl.wire.FieldFormats;
 import io.stackctl.wire.NodeCodec;
 import java.time.Instant;
 import java.util.List;
@@ -70,7 +69,14 @@ class NodeReportsTest {
                 .withSyncError("nft failed")
                 .withVersion("1.0.0");
         state = state.with(NodeReports.descriptionReported(state, NODE.id(), full, now));
-        var hello = NodeCodec.fromMessage(FieldFormats.withoutNewerFields(NodeCodec.toMessage(full), 1));
+        var hello = NodeCodec.fromMessage(NodeCodec.toMessage(full).toBuilder()
+                .clearDataPath()
+                .clearServiceAddresses()
+                .clearNetworks()
+                .clearAttached()
+                .clearSyncError()
+                .clearVersion()
+                .build());
 
         state = state.with(NodeReports.sessionStarted(state, NODE.id(), hello, "192.0.2.1", now));
 

@@ -19,7 +19,6 @@ import io.stackctl.cluster.reason.WaitReason;
 import io.stackctl.fixtures.RandomRecords;
 import io.stackctl.rollout.IgnoredFailures;
 import io.stackctl.wire.DecodeException;
-import io.stackctl.wire.FieldFormats;
 import io.stackctl.wire.TaskCodec;
 import io.stackctl.wire.TransactionCodec;
 import java.time.Instant;
@@ -29,10 +28,8 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests the typed facts of a task in clusters of log formats 8 and 9. */
+/** Tests the typed facts of a task as the managers store them. */
 class TaskReasonFormatsTest {
     private static final NodeId NODE = new NodeId("n1");
     private static final WaitReason STORAGE = new WaitReason.Storage("volume data", "db");
@@ -43,42 +40,39 @@ class TaskReasonFormatsTest {
             .reporting(Status.of(Phase.NEW, Instant.EPOCH, "created"))
             .on(NODE, Instant.EPOCH);
 
-    @ParameterizedTest
-    @ValueSource(ints = {8, 9})
-    void everyManagerReadsTheSameFacts(int format) throws DecodeException {
-        Task task = storedIn(format);
+    @Test
+    void everyManagerReadsTheSameFacts() throws DecodeException {
+        Task task = stored();
 
-        assertThat(readBy(format, task)).isEqualTo(task);
+        assertThat(decoded(task)).isEqualTo(task);
         assertThat(task.waitReason()).contains(STORAGE);
         assertThat(task.status().unhealthy()).isTrue();
         assertThat(task.status().activity().isProcessStarted()).isTrue();
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {8, 11, 12})
-    void aForeignWriterIsDecodedFromItsSentenceOnlyBelowFormat12(int format) throws DecodeException {
+    @Test
+    void aForeignWriterIsNotTakenFromALookalike() throws DecodeException {
         var writer = new ForeignWriter("shop-db-1", "shop_data");
         var lookalike = TaskWarning.other(writer.warning().text());
         Status status = UNHEALTHY.withTypedWarnings(List.of(TaskWarning.other("no swap limit"), writer.warning()));
 
-        TaskWarning stored = readBy(format, report(assigned, status).orElseThrow())
+        TaskWarning stored = decoded(report(assigned, status).orElseThrow())
                 .status()
                 .typedWarnings()
                 .getLast();
 
-        assertThat(stored.kind()).isEqualTo(format < 12 ? TaskWarning.Kind.UNTYPED : TaskWarning.Kind.FOREIGN_WRITER);
+        assertThat(stored.kind()).isEqualTo(TaskWarning.Kind.FOREIGN_WRITER);
         assertThat(stored.decoded()).isEqualTo(writer.warning());
         assertThat(ForeignWriter.of(lookalike)).isEmpty();
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {8, 12, 13})
-    void anIgnoredFailureStaysMarkedInEveryFormat(int format) throws DecodeException {
+    @Test
+    void anIgnoredFailureStaysMarked() throws DecodeException {
         Task failed = assigned.reporting(Status.of(Phase.FAILED, Instant.EPOCH, "failed"));
 
-        assertThat(IgnoredFailures.isMarked(readBy(format, IgnoredFailures.marked(failed))))
+        assertThat(IgnoredFailures.isMarked(decoded(IgnoredFailures.marked(failed))))
                 .isTrue();
-        assertThat(IgnoredFailures.isMarked(readBy(format, failed))).isFalse();
+        assertThat(IgnoredFailures.isMarked(decoded(failed))).isFalse();
     }
 
     @Test
@@ -96,18 +90,8 @@ class TaskReasonFormatsTest {
     }
 
     @Test
-    void anOlderClientGetsTheText() throws DecodeException {
-        Task task = readBy(8, assigned.reporting(UNHEALTHY).withWaitReason(STORAGE));
-
-        assertThat(task.waiting()).contains(STORAGE.text());
-        assertThat(task.status().error()).contains("unhealthy: 503");
-        assertThat(task.status()).isEqualTo(UNHEALTHY.untyped());
-    }
-
-    @ParameterizedTest
-    @ValueSource(ints = {8, 9})
-    void repeatingAFactRewritesNothing(int format) throws DecodeException {
-        Task task = storedIn(format);
+    void repeatingAFactRewritesNothing() throws DecodeException {
+        Task task = stored();
 
         assertThat(task.withWaitReason(STORAGE)).isSameAs(task);
         assertThat(report(task, UNHEALTHY)).isEmpty();
@@ -119,7 +103,7 @@ class TaskReasonFormatsTest {
         Task task = report(assigned, status(new TaskError.Other("unhealthy storage driver")))
                 .orElseThrow();
 
-        assertThat(readBy(9, task).status().unhealthy()).isFalse();
+        assertThat(decoded(task).status().unhealthy()).isFalse();
     }
 
     @Test
@@ -133,17 +117,17 @@ class TaskReasonFormatsTest {
     }
 
     /** An unhealthy, waiting task as the managers decode it from the log. */
-    private Task storedIn(int format) throws DecodeException {
+    private Task stored() throws DecodeException {
         Change put =
                 new Change.PutTask(report(assigned, UNHEALTHY).orElseThrow().withWaitReason(STORAGE));
         var transaction = new Transaction(
                 ClusterState.EMPTY.revision(), Instant.EPOCH, "test", List.of(), List.of(put), List.of());
-        var decoded = TransactionCodec.fromMessage(TransactionCodec.toMessage(transaction, format));
+        var decoded = TransactionCodec.fromMessage(TransactionCodec.toMessage(transaction));
         return ((Change.PutTask) decoded.changes().getFirst()).task();
     }
 
-    private static Task readBy(int format, Task task) throws DecodeException {
-        return TaskCodec.fromMessage(FieldFormats.withoutNewerFields(TaskCodec.toMessage(task), format));
+    private static Task decoded(Task task) throws DecodeException {
+        return TaskCodec.fromMessage(TaskCodec.toMessage(task));
     }
 
     /** Returns the task that the leader writes, if any. */

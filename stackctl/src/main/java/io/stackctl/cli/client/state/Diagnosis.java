@@ -65,7 +65,7 @@ public record Diagnosis(
             peers.add(new Peer(
                     peer.getNodeId(),
                     peer.getProblem(),
-                    peer.hasDenied() ? peer.getDenied() : LegacyText.isPermissionDenied(peer.getProblem()),
+                    peer.getDenied(),
                     instant(peer.getRequestedAt()),
                     instant(peer.getRespondedAt()),
                     peer.hasReply() ? Optional.of(of(peer.getReply())) : Optional.empty()));
