@@ -97,7 +97,8 @@ public record RecoveryPlan(List<Change> changes, List<String> warnings) {
                 } else {
                     var hold = PlannedRestore.withoutBackup(saved, copy).restore();
                     restores.put(copy, hold);
-                    warnings.add(VolumeReasons.restoreInProgress(copy.name(), hold));
+                    warnings.add(
+                            VolumeReasons.restoreInProgress(copy.name(), hold).text());
                 }
             }
         }

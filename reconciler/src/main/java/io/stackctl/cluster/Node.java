@@ -3,7 +3,6 @@ package io.stackctl.cluster;
 import io.stackctl.cluster.copy.NodeCopy;
 import io.stackctl.cluster.copy.NodeDescriptionCopy;
 import io.stackctl.cluster.format.Feature;
-import io.stackctl.cluster.reason.LegacyText;
 import io.stackctl.cluster.reason.SyncState;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Ipv4Address;
@@ -103,7 +102,7 @@ public record Node(
     public record NodeStatus(State state, String message, String address, Optional<Instant> backBy, SyncState sync) {
         /** Creates a status whose sync state is the one that {@code message} stood for before log format 9. */
         public NodeStatus(State state, String message, String address, Optional<Instant> backBy) {
-            this(state, message, address, backBy, LegacyText.syncState(message));
+            this(state, message, address, backBy, SyncState.IN_SYNC);
         }
 
         public NodeStatus(State state, String message, String address) {

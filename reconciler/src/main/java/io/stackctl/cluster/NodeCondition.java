@@ -1,15 +1,16 @@
 package io.stackctl.cluster;
 
+import io.stackctl.cluster.reason.Advice;
 import java.time.Instant;
 import java.util.Locale;
 
 /**
  * A lasting problem that a node's agent has found on its host. A healthy node has no conditions.
  *
- * @param message what is wrong and what to do about it, in one line
+ * @param advice what is wrong and what to do about it, in one line
  * @param since when the leader first stored a condition of this kind; a new message does not change it
  */
-public record NodeCondition(Kind kind, String message, Instant since) {
+public record NodeCondition(Kind kind, Advice advice, Instant since) {
     /** The first log format that stores conditions. */
     public static final int FORMAT = 8;
 
@@ -45,6 +46,10 @@ public record NodeCondition(Kind kind, String message, Instant since) {
 
     /** The kind and the message, as users see them. */
     public String text() {
-        return kind.label() + ": " + message;
+        return kind.label() + ": " + message();
+    }
+
+    public String message() {
+        return advice.text();
     }
 }

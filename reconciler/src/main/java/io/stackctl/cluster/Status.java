@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  *
  * @param at when the leader processed the report
  * @param activity what the task is doing within its phase
- * @param storedError {@link #typedError} as it is stored, which is untyped before log format 9
+ * @param storedError why the task ended or cannot proceed
  * @param exitCode the exit code of the main process, once it has exited
  * @param container the engine's container ID
  * @param runningSince when the leader first learned that the task was running
@@ -108,49 +108,20 @@ public record Status(
                 false);
     }
 
-    /** Creates a status whose message, error and warnings are known only as text. */
-    public Status(
-            Phase phase,
-            Instant at,
-            String message,
-            Optional<String> error,
-            Optional<Integer> exitCode,
-            Optional<String> container,
-            Optional<Instant> runningSince,
-            List<HostPort> hostPorts,
-            boolean processExited,
-            List<String> warnings,
-            SortedMap<String, String> anonymousVolumes) {
-        this(
-                phase,
-                at,
-                TaskActivity.untyped(message),
-                error.map(TaskError.Untyped::new),
-                exitCode,
-                container,
-                runningSince,
-                hostPorts,
-                processExited,
-                untypedWarnings(warnings),
-                anonymousVolumes);
-    }
-
-    /** Creates a status in which {@code processExited} is false. */
-    public Status(
-            Phase phase,
-            Instant at,
-            String message,
-            Optional<String> error,
-            Optional<Integer> exitCode,
-            Optional<String> container,
-            Optional<Instant> runningSince,
-            List<HostPort> hostPorts) {
-        this(phase, at, message, error, exitCode, container, runningSince, hostPorts, false, List.of(), NO_VOLUMES);
-    }
-
+    /** A status whose message adds nothing to the phase. */
     public static Status of(Phase phase, Instant at, String message) {
         return new Status(
-                phase, at, message, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), List.of());
+                phase,
+                at,
+                TaskActivity.routine(message),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                false,
+                List.of(),
+                NO_VOLUMES);
     }
 
     /** A short description of the phase, such as {@code preparing}. */
@@ -160,7 +131,7 @@ public record Status(
 
     /** Why the task ended or cannot proceed. */
     public Optional<TaskError> typedError() {
-        return storedError.map(TaskError::decoded);
+        return storedError;
     }
 
     /** Whether {@link #typedError} is of the given type. */
@@ -178,23 +149,6 @@ public record Status(
         return typedWarnings.isEmpty()
                 ? List.of()
                 : typedWarnings.stream().map(TaskWarning::text).toList();
-    }
-
-    /** Returns a copy with only the text of the activity, error and warnings, as formats before 9 store it. */
-    public Status untyped() {
-        return new Status(
-                        phase,
-                        at,
-                        message(),
-                        error(),
-                        exitCode,
-                        container,
-                        runningSince,
-                        hostPorts,
-                        processExited,
-                        warnings(),
-                        anonymousVolumes)
-                .withWrittenStorage(writtenStorage);
     }
 
     /** Whether the container runs but fails its health check. Only a project's tasks stay in that state. */
@@ -244,6 +198,26 @@ public record Status(
                 report.held || held);
     }
 
+    /**
+     * Whether both differ at most in their time, their ports, health and hold, and the types of their texts. An agent that
+     * was upgraded from 1.5.0 has saved only the texts, so it may repeat a report with other types.
+     */
+    boolean showsSameAs(Status other) {
+        return message().equals(other.message())
+                && error().equals(other.error())
+                && warnings().equals(other.warnings())
+                && StatusCopy.of(this)
+                        .at(other.at)
+                        .activity(other.activity)
+                        .storedError(other.storedError)
+                        .typedWarnings(other.typedWarnings)
+                        .ports(other.ports)
+                        .health(other.health)
+                        .held(other.held)
+                        .build()
+                        .equals(other);
+    }
+
     Status withTime(Instant when) {
         return StatusCopy.of(this).at(when).build();
     }
@@ -255,7 +229,7 @@ public record Status(
 
     /** Returns a copy in a later phase, keeping the container details. */
     public Status moved(Phase later, Instant when, String text) {
-        return withPhase(later, when, TaskActivity.untyped(text));
+        return withPhase(later, when, TaskActivity.routine(text));
     }
 
     /** Returns a copy in the same or a later phase, keeping the container details but not a failed check's output. */
@@ -269,19 +243,8 @@ public record Status(
                 .build();
     }
 
-    /** Returns a copy with the warnings replaced. */
-    public Status warning(List<String> texts) {
-        return withTypedWarnings(untypedWarnings(texts));
-    }
-
     public Status withTypedWarnings(List<TaskWarning> warnings) {
         return StatusCopy.of(this).typedWarnings(warnings).build();
-    }
-
-    private static List<TaskWarning> untypedWarnings(List<String> texts) {
-        return texts.isEmpty()
-                ? List.of()
-                : texts.stream().map(TaskWarning::untyped).toList();
     }
 
     /** Returns this report as the leader records it instead, with everything that the agent has observed. */

@@ -1,6 +1,7 @@
 package io.stackctl.cluster;
 
 import io.stackctl.cluster.copy.TaskCopy;
+import io.stackctl.cluster.reason.Advice;
 import io.stackctl.cluster.reason.TaskError;
 import io.stackctl.cluster.reason.WaitReason;
 import io.stackctl.spec.ServiceSpec;
@@ -19,7 +20,7 @@ import java.util.Optional;
  * @param placed the revision that assigned the task to its node; other nodes can route traffic to the task once they
  *     have applied it; {@link Revision#ZERO} if no other node is affected
  * @param moving whether a rebalance has marked it for replacement by a task on a node with fewer tasks
- * @param storedWaitReason {@link #waitReason} as it is stored, which is untyped before log format 9
+ * @param storedWaitReason why the managers do not schedule or start the task
  */
 public record Task(
         TaskKey key,
@@ -63,7 +64,7 @@ public record Task(
             Instant notBefore,
             Attempts attempts,
             List<TaskAddress> addresses,
-            Optional<String> waiting) {
+            Optional<WaitReason> waiting) {
         this(
                 key,
                 version,
@@ -80,7 +81,7 @@ public record Task(
                 addresses,
                 Revision.ZERO,
                 false,
-                waiting.map(WaitReason.Untyped::new));
+                waiting);
     }
 
     public TaskId id() {
@@ -140,7 +141,7 @@ public record Task(
 
     /** Returns why the managers do not schedule or start the task; empty if nothing blocks it. */
     public Optional<WaitReason> waitReason() {
-        return storedWaitReason.map(WaitReason::decoded);
+        return storedWaitReason;
     }
 
     /** Whether {@link #waitReason} is of the given type. */
@@ -165,19 +166,22 @@ public record Task(
 
     /** Returns why the task is waiting for a node-local volume; empty if it is not. */
     public Optional<String> volumeWait() {
+        return volumeAdvice().map(Advice::text);
+    }
+
+    /** The parts of {@link #volumeWait}. A wait without a remedy is expected to end on its own. */
+    public Optional<Advice> volumeAdvice() {
         if (!occupiesSlot()) {
             return Optional.empty();
         }
-        if (isVolumeMissing()) {
-            return status.typedError().map(TaskError::detail);
+        if (alive() && status.typedError().orElse(null) instanceof TaskError.MissingVolume(var advice)) {
+            return Optional.of(advice);
         }
         WaitReason reason = waitReason().orElse(null);
         if (reason instanceof WaitReason.Restore restore) {
-            return Optional.of(restore.explanation());
+            return Optional.of(restore.advice());
         }
-        return reason instanceof WaitReason.Volume(var explanation, var _)
-                ? Optional.of(explanation)
-                : Optional.empty();
+        return reason instanceof WaitReason.Volume volume ? Optional.of(volume.advice()) : Optional.empty();
     }
 
     private boolean isVolumeMissing() {
@@ -229,11 +233,10 @@ public record Task(
         var reported = status.merge(report);
         Status atSameTime = reported.withTime(status.at());
         // Neither a health check's result nor a port that the agent still awaits is progress, so they keep the time
-        // from
-        // which deadlines count.
+        // from which deadlines count.
         boolean progressed = !reported.portsSinceReady().equals(status.portsSinceReady())
                 || reported.held() != status.held()
-                || !atSameTime.untyped().equals(status.untyped());
+                || !reported.showsSameAs(status);
         if (progressed) {
             return Optional.of(reporting(reported));
         }
@@ -265,15 +268,13 @@ public record Task(
         return TaskCopy.of(this).addresses(allocated).build();
     }
 
-    public Task waitingFor(Optional<String> reason) {
-        return TaskCopy.of(this)
-                .storedWaitReason(reason.map(WaitReason.Untyped::new))
-                .build();
+    public Task withoutWaitReason() {
+        return TaskCopy.of(this).storedWaitReason(Optional.empty()).build();
     }
 
     /**
-     * Returns a copy with the reason, or this task if it already shows the reason's text. Formats before 9 store only
-     * the text, so comparing the reasons themselves would rewrite the task in every tick.
+     * Returns a copy with the reason, or this task if it already shows the reason's text. Format 13 does not store
+     * where a remedy starts, so comparing the reasons themselves would rewrite the task in every tick.
      */
     public Task withWaitReason(WaitReason reason) {
         if (waiting().equals(Optional.of(reason.text()))) {

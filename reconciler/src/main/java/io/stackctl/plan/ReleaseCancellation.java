@@ -8,6 +8,7 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
+import io.stackctl.cluster.reason.RevisionOrigin;
 import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.cluster.reason.TaskError;
 import io.stackctl.release.Claims;
@@ -44,18 +45,22 @@ public final class ReleaseCancellation {
      * earlier revision, the release stays failed and its dependencies keep running.
      */
     public static List<Change> failed(Release release, String reason, Instant now, Ids ids) {
-        return failed(release, reason, Optional.empty(), now, ids);
+        return failed(release, reason, RevisionOrigin.AutomaticRollback.unexplained(reason), now, ids);
     }
 
     /** Fails the release because the rollout of {@code service}, a pre-deploy job or its dependency, has failed. */
     public static List<Change> failed(Release release, Service service, Instant now, Ids ids) {
         RolloutCause cause = Release.failure(service).orElseThrow().cause();
         String reason = "service " + service.name() + ": " + TaskError.redactProbeOutput(cause.text());
-        return failed(release, reason, cause.failedTask(), now, ids);
+        return failed(
+                release,
+                reason,
+                RollbackOrigins.automatic(release, Optional.of(service.name()), Optional.of(cause)),
+                now,
+                ids);
     }
 
-    private static List<Change> failed(
-            Release release, String reason, Optional<String> failedTask, Instant now, Ids ids) {
+    private static List<Change> failed(Release release, String reason, RevisionOrigin origin, Instant now, Ids ids) {
         var revision = release.revision();
         var stack = Revisions.replaceCurrent(
                 release.stack(), revision.with(StackRevision.Result.FAILED).withRest(Optional.empty()));
@@ -75,8 +80,7 @@ public final class ReleaseCancellation {
         }
         var message = "revision " + revision.number() + " failed: " + reason + "; revision "
                 + base.get().number() + " was left unchanged";
-        var context = new PlanContext(
-                now, ids, revision.author(), message, Optional.empty(), RollbackOrigins.automatic(release, failedTask));
+        var context = new PlanContext(now, ids, revision.author(), message, Optional.empty(), origin);
         var draft = PlanDraft.ofRevision(release.cluster(), stack, new DeployOptions(false, true), context);
         restore(
                 new RevisionPlanner(

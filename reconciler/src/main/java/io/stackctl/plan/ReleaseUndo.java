@@ -67,7 +67,7 @@ public final class ReleaseUndo {
                         .orElse("")
                 + "; rolled back to revision " + target;
         var origin = RollbackOrigins.automatic(
-                release, failure.flatMap(found -> found.cause().failedTask()));
+                release, failure.map(ServiceFailure::service), failure.map(ServiceFailure::cause));
         var context = new PlanContext(now, ids, release.revision().author(), message, Optional.empty(), origin);
         var planner = new RevisionPlanner(
                 PlanDraft.ofRevision(release.cluster(), release.stack(), new DeployOptions(true, true), context), born);
@@ -109,9 +109,9 @@ public final class ReleaseUndo {
         int omitted = losses.size() - MAX_LISTED_LOSSES;
         return losses.stream()
                         .limit(MAX_LISTED_LOSSES)
-                        .map(loss -> "; " + loss.subject() + ": data that the release wrote remains in volume "
-                                + loss.volume())
-                        .collect(Collectors.joining())
+                        .map(loss ->
+                                loss.subject() + ": data that the release wrote remains in volume " + loss.volume())
+                        .collect(Collectors.joining("; "))
                 + (omitted > 0 ? "; and " + omitted + " more" : "");
     }
 

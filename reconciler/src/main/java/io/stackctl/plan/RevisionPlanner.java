@@ -262,12 +262,18 @@ final class RevisionPlanner {
         boolean automatic = context.origin() instanceof RevisionOrigin.AutomaticRollback;
         List<String> newAddresses = automatic ? VirtualIpWarnings.notRestored(draft) : List.of();
         Optional<String> secrets = RestoredSecrets.note(draft).filter(_ -> automatic);
-        String message = Stream.concat(
-                        Stream.concat(Stream.of(context.message() + note), secrets.stream()),
+        String notes = Stream.concat(
+                        Stream.concat(Stream.of(note), secrets.stream()),
                         Stream.concat(unrestored.stream(), newAddresses.stream())
                                 .limit(MAX_LISTED_UNRESTORED))
                 .filter(part -> !part.isEmpty())
                 .collect(Collectors.joining("; "));
+        String message = Stream.of(context.message(), notes)
+                .filter(part -> !part.isEmpty())
+                .collect(Collectors.joining("; "));
+        RevisionOrigin origin = context.origin() instanceof RevisionOrigin.AutomaticRollback rollback
+                ? rollback.withNotes(notes)
+                : context.origin();
         var revision = new StackRevision(
                 from + 1,
                 now,
@@ -284,7 +290,7 @@ final class RevisionPlanner {
                 Optional.empty(),
                 "",
                 Optional.empty(),
-                context.origin(),
+                origin,
                 InputRecords.afterRestore(draft, target));
         draft.changes.add(new Change.PutStack(Restoration.revised(stack, revision)));
         var warnings = new ArrayList<>(RollbackWarnings.of(draft, stack, target));

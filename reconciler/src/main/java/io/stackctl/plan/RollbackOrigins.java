@@ -2,6 +2,7 @@ package io.stackctl.plan;
 
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.RevisionOrigin;
+import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.cluster.reason.TaskError;
 import io.stackctl.release.Release;
 import java.util.Optional;
@@ -10,9 +11,39 @@ import java.util.Optional;
 final class RollbackOrigins {
     private RollbackOrigins() {}
 
-    static RevisionOrigin automatic(Release release, Optional<String> failedTask) {
+    static RevisionOrigin automatic(Release release, Optional<String> service, Optional<RolloutCause> cause) {
+        Optional<String> failedTask = cause.flatMap(RolloutCause::failedTask);
         return new RevisionOrigin.AutomaticRollback(
-                failedTask, failedTask.flatMap(id -> find(release, id)).flatMap(RollbackOrigins::failure));
+                failedTask,
+                failedTask.flatMap(id -> find(release, id)).flatMap(RollbackOrigins::failure),
+                service,
+                cause.map(RollbackOrigins::redact),
+                "");
+    }
+
+    /** The result's text is that of {@link TaskError#redactProbeOutput}. It keeps its type where that is possible. */
+    static RolloutCause redact(RolloutCause cause) {
+        String text = TaskError.redactProbeOutput(cause.text());
+        if (text.equals(cause.text())) {
+            return cause;
+        }
+        RolloutCause typed = switch (cause) {
+            case RolloutCause.RollbackRefused refused -> redact(refused.failure());
+            case RolloutCause.DependencyFailed(var description) ->
+                new RolloutCause.DependencyFailed(TaskError.redactProbeOutput(description));
+            case RolloutCause.TasksNotStarted(int count, var error) ->
+                new RolloutCause.TasksNotStarted(count, error.map(RollbackOrigins::withoutOutput));
+            default -> cause;
+        };
+        return typed.text().equals(text) ? typed : new RolloutCause.Unrecognized(text, false);
+    }
+
+    private static TaskError withoutOutput(TaskError error) {
+        return switch (error) {
+            case TaskError.Unhealthy _ -> new TaskError.Unhealthy("");
+            case TaskError.StoppedUnhealthy stopped -> new TaskError.Exited(stopped.exitCode(), "unhealthy");
+            default -> error.withDetail(TaskError.redactProbeOutput(error.detail()));
+        };
     }
 
     private static Optional<Task> find(Release release, String id) {

@@ -158,7 +158,8 @@ final class VolumeCheck {
         return switch (allowed) {
             case VolumeAffinity.Nodes.Any _, VolumeAffinity.Nodes.Preferred _ -> Optional.empty();
             case VolumeAffinity.Nodes.Split(var volumes) ->
-                Optional.of(new Unplaceable.NodeReason("all nodes", VolumeReasons.split(state, volumes)));
+                Optional.of(new Unplaceable.NodeReason(
+                        "all nodes", VolumeReasons.split(state, volumes).text()));
             case VolumeAffinity.Nodes.Only(var nodes, var volume) -> {
                 var existing = nodes.stream().filter(state.nodes()::contains).toList();
                 if (existing.isEmpty()) {
@@ -176,6 +177,7 @@ final class VolumeCheck {
                                 VolumeReasons.name(state, reason.node()),
                                 VolumeReasons.isNew(state, volume)
                                         ? VolumeReasons.writableCopyReason(reason.reason())
+                                                .text()
                                         : "holds volume " + volume + ", but cannot run the service: "
                                                 + reason.reason()
                                                 + "; "

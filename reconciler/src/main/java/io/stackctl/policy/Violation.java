@@ -1,5 +1,6 @@
 package io.stackctl.policy;
 
+import io.stackctl.cluster.reason.Advice;
 import java.util.regex.Pattern;
 
 /**
@@ -21,7 +22,11 @@ public record Violation(String section, String name, String key, String item, Pe
 
     /** What is refused and how to permit it. */
     public String text() {
-        return section.replaceFirst("s$", "") + " " + name + " uses " + needs.description() + "; " + remedy();
+        return advice().text();
+    }
+
+    public Advice advice() {
+        return Advice.of(section.replaceFirst("s$", "") + " " + name + " uses " + needs.description(), remedy());
     }
 
     private String remedy() {

@@ -7,7 +7,6 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.reason.RevisionOrigin;
-import io.stackctl.cluster.reason.RollbackMessage;
 import io.stackctl.release.Release;
 import io.stackctl.release.run.RunTemplates;
 import io.stackctl.report.FailureCause;
@@ -86,7 +85,10 @@ final class DeployProblems {
     private void reportRollback(Stack stack, StackRevision rollback) {
         var facts = ReleaseFacts.of(state, stack);
         long failed = rollback.number() - 1;
-        String notes = RollbackMessage.decode(rollback.message()).notes();
+        String notes = rollback.origin()
+                .rollback()
+                .map(RevisionOrigin.AutomaticRollback::notes)
+                .orElse("");
         String outcome = switch (rollback.result()) {
             case ROLLING -> " failed and is being rolled back";
             case PAUSED, FAILED -> " failed, and its rollback has stopped";

@@ -5,7 +5,6 @@ import io.stackctl.cluster.Lag;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeCondition;
 import io.stackctl.cluster.reason.Advice;
-import io.stackctl.cluster.reason.LegacyText;
 
 /** Finds out whether a node is down, is out of sync, or has conditions. */
 record NodeProblems(ClusterState state, Node node, Problems found) {
@@ -64,7 +63,7 @@ record NodeProblems(ClusterState state, Node node, Problems found) {
             case DISK_LOW, CLOCK, ROUTES -> Problem.Severity.WARNING;
             case FIREWALL, FORWARDING, OVERLAY, DNS, ENGINE, DISK_FULL -> Problem.Severity.CRITICAL;
         };
-        Advice advice = LegacyText.nodeCondition(condition.message());
+        Advice advice = condition.advice();
         var remedy = Remedy.of(
                 advice.remedy().orElse("fix the cause on that node; the condition then clears automatically"));
         found.add(new Problem(

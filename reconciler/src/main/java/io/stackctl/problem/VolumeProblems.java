@@ -9,7 +9,6 @@ import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.Advice;
-import io.stackctl.cluster.reason.LegacyText;
 import io.stackctl.storage.SharedStorage;
 import java.time.Instant;
 import java.util.Optional;
@@ -74,16 +73,16 @@ public final class VolumeProblems {
 
     /** Reports each distinct reason once, for the first slot that has it. */
     static void findWaits(ClusterState state, Instant now, Service service, Problems found) {
-        var waiting = new TreeMap<Slot, String>();
+        var waiting = new TreeMap<Slot, Advice>();
         for (Task task : state.tasks().of(service.id())) {
-            task.volumeWait().ifPresent(reason -> waiting.put(task.slot(), reason));
+            task.volumeAdvice().ifPresent(advice -> waiting.put(task.slot(), advice));
         }
         var reported = new TreeSet<String>();
-        waiting.forEach((slot, reason) -> {
+        waiting.forEach((slot, advice) -> {
             String id = waitId(service.id(), slot);
-            Advice advice = LegacyText.volumeWait(reason);
+
             // A wait without a remedy is a transfer in progress.
-            if (advice.remedy().isPresent() && reported.add(reason)) {
+            if (advice.remedy().isPresent() && reported.add(advice.text())) {
                 if (new Reboots(state, now).explainsOutage(service, slot)) {
                     found.expect(ProblemKind.VOLUME_WAIT, id);
                 }

@@ -11,6 +11,7 @@ import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskId;
+import io.stackctl.cluster.reason.TaskActivity;
 import io.stackctl.rollout.DrainedServers;
 import io.stackctl.rollout.RestartRules;
 import io.stackctl.rollout.SlotHealth;
@@ -83,7 +84,7 @@ final class Evacuator implements Stage {
     }
 
     private static void orphan(TickDraft draft, Task task, String reason) {
-        draft.put(task.reporting(task.status().moved(Phase.ORPHANED, draft.now(), reason)));
+        draft.put(task.reporting(task.status().withPhase(Phase.ORPHANED, draft.now(), TaskActivity.waiting(reason))));
     }
 
     /**

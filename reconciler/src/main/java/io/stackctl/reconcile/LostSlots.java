@@ -79,7 +79,7 @@ final class LostSlots {
         if (!task.waitsFor(WaitReason.NodeDown.class)) {
             return false;
         }
-        Task released = task.waitingFor(Optional.empty());
+        Task released = task.withoutWaitReason();
         boolean wasDue = task.alive() && task.notBefore().isBefore(draft.now());
         draft.put(wasDue ? released.dueFrom(draft.now()) : released);
         return true;

@@ -11,6 +11,7 @@ import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.cluster.reason.RolloutCause.RollbackRefused;
 import io.stackctl.cluster.reason.RolloutCause.TaskFailed;
 import io.stackctl.cluster.reason.RolloutCause.TaskFailed.Action;
+import io.stackctl.cluster.reason.TaskError;
 import io.stackctl.cluster.reason.WaitReason;
 import io.stackctl.plan.Refusal;
 import io.stackctl.plan.ServicePlans;
@@ -197,7 +198,7 @@ final class RolloutOutcome {
                 .findFirst()
                 .orElseThrow();
         // The newest task may just be waiting to restart, so prefer the failed task's error.
-        Optional<String> error = example.failure()
+        Optional<TaskError> error = example.failure()
                 .or(() -> lastExit(example.place()))
                 .flatMap(RolloutOutcome::reason)
                 .or(() -> reason(example.place().newest()));
@@ -212,7 +213,7 @@ final class RolloutOutcome {
         return restarting ? SlotHealth.previousExit(place, newest) : Optional.empty();
     }
 
-    private static Optional<String> reason(Task task) {
-        return task.status().error().or(task::waiting);
+    private static Optional<TaskError> reason(Task task) {
+        return task.status().typedError().or(() -> task.waiting().map(TaskError.Other::new));
     }
 }

@@ -7,6 +7,7 @@ import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.format.Feature;
+import io.stackctl.cluster.reason.Advice;
 import io.stackctl.schedule.Constraints;
 import io.stackctl.schedule.Place;
 import io.stackctl.spec.AnonymousVolumes;
@@ -68,7 +69,7 @@ final class SlotHomes {
                 .findFirst()
                 .orElse(earlier.getFirst());
         NodeId node = last.node().orElseThrow();
-        Optional<String> reason = unnamedVolume(spec, last).or(() -> drainedDirectory(spec, last));
+        Optional<Advice> reason = unnamedVolume(spec, last).or(() -> drainedDirectory(spec, last));
         // The node may not have reported a recent write yet, so even a volume that seems empty counts here.
         boolean preferred = (!last.status().anonymousVolumes().isEmpty()
                         || !last.status().writtenStorage().isEmpty())
@@ -78,7 +79,7 @@ final class SlotHomes {
     }
 
     /** A volume that the engine named gets its lasting name, and its record, only when its task ends. */
-    private Optional<String> unnamedVolume(ServiceSpec spec, Task last) {
+    private Optional<Advice> unnamedVolume(ServiceSpec spec, Task last) {
         boolean waits = draft.state().settings().waitsForVolumes() && node(last).isPresent();
         if (!waits || !takesOverVolumes(spec, draft.spec(last))) {
             return Optional.empty();
@@ -87,11 +88,13 @@ final class SlotHomes {
                 .filter(entry -> AnonymousVolumes.isEngineName(entry.getValue()))
                 .map(entry -> entry.getKey())
                 .findFirst()
-                .map(path -> "its data is in the anonymous volume at " + path + " on " + hostname(last)
-                        + ", which can be moved once the service has been stopped; " + leaveBehind());
+                .map(path -> Advice.of(
+                        "its data is in the anonymous volume at " + path + " on " + hostname(last)
+                                + ", which can be moved once the service has been stopped",
+                        leaveBehind()));
     }
 
-    private Optional<String> drainedDirectory(ServiceSpec spec, Task last) {
+    private Optional<Advice> drainedDirectory(ServiceSpec spec, Task last) {
         boolean drained = !draft.isLost(last.node())
                 && node(last)
                         .filter(node -> node.availability() == Node.Availability.DRAIN
@@ -108,9 +111,9 @@ final class SlotHomes {
                                 .stream()
                         : Stream.<String>empty())
                 .findFirst()
-                .map(directory -> "its data is in the directory " + directory + " on " + hostname(last)
-                        + ", which is drained; copy it to another node and constrain the service to that node, or, "
-                        + leaveBehind());
+                .map(directory -> Advice.of(
+                        "its data is in the directory " + directory + " on " + hostname(last) + ", which is drained",
+                        "copy it to another node and constrain the service to that node, or, " + leaveBehind()));
     }
 
     private static String leaveBehind() {

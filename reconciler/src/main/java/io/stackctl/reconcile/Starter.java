@@ -6,7 +6,6 @@ import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.WaitReason;
 import io.stackctl.reconcile.DependencyGraph.Dependency;
 import io.stackctl.schedule.Place;
-import java.util.Optional;
 
 /**
  * Starts a prepared task once its slot and its storage are free, its delay has elapsed and its service's dependencies
@@ -120,7 +119,7 @@ final class Starter implements Stage {
     /** Clears the waiting reason. If the task had to wait, its progress deadline starts now. */
     private static Task clearWaiting(TickDraft draft, Task task) {
         if (StartOrder.isBlocked(task)) {
-            return task.waitingFor(Optional.empty()).dueFrom(draft.now());
+            return task.withoutWaitReason().dueFrom(draft.now());
         }
         return task.after().isPresent() ? task.dueFrom(draft.now()) : task;
     }

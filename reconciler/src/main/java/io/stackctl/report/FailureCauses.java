@@ -7,7 +7,6 @@ import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.RevisionOrigin;
-import io.stackctl.cluster.reason.RollbackMessage;
 import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.cluster.reason.TaskError;
 import io.stackctl.report.ReleaseFacts.WitnessedTask;
@@ -72,7 +71,7 @@ public final class FailureCauses {
         StackStatus status = facts.status();
         if (status.rollbackReason().isPresent()
                 && status.stackRevision() == facts.expected().stackRevision() + 1) {
-            return List.of(new Fault.RevisionUndone(status.rollbackReason().get(), status.failedTask()));
+            return List.of(status.undone().orElseThrow());
         }
         return status.services().stream()
                 .filter(service -> service.service().progress() instanceof Progress.Rolling
@@ -184,31 +183,26 @@ public final class FailureCauses {
 
     /** The failure that an automatic rollback undid; empty for any other revision. */
     public Optional<FailureCause> undoneBy(Stack stack, StackRevision rollback) {
-        if (!(rollback.origin() instanceof RevisionOrigin.AutomaticRollback)) {
-            return Optional.empty();
-        }
-        return Optional.of(ofUndone(
-                RollbackMessage.decode(rollback.message()),
-                rollback.origin(),
-                (service, cause) -> tasks.ofUndone(service, cause, stack, rollback)));
+        return rollback.origin()
+                .rollback()
+                .map(origin -> ofUndone(origin, (service, cause) -> tasks.ofUndone(service, cause, stack, rollback)));
     }
 
     /** {@code unnamed} finds the task of a cause that names none. */
     private FailureCause ofUndone(
-            RollbackMessage message,
-            RevisionOrigin origin,
+            RevisionOrigin.AutomaticRollback origin,
             BiFunction<ServiceState, RolloutCause, Optional<WitnessedTask>> unnamed) {
-        Optional<ServiceState> service = message.service().flatMap(this::serviceNamed);
+        Optional<ServiceState> service = origin.service().flatMap(this::serviceNamed);
         Optional<FailureCause> ofTask = origin.failedTask()
-                .or(() -> message.cause().flatMap(RolloutCause::failedTask))
+                .or(() -> origin.cause().flatMap(RolloutCause::failedTask))
                 .flatMap(tasks::named)
-                .or(() -> service.flatMap(found -> message.cause().flatMap(cause -> unnamed.apply(found, cause))))
+                .or(() -> service.flatMap(found -> origin.cause().flatMap(cause -> unnamed.apply(found, cause))))
                 .map(found -> TaskFailureSummary.of(found.task(), found.service(), facts, origin.taskFailure()));
-        if (message.cause().isEmpty()) {
+        if (origin.cause().isEmpty()) {
             return ofTask.orElseGet(() -> FailureCause.withoutTask(Optional.empty(), StoredCauses.UNKNOWN));
         }
-        RolloutCause cause = message.cause().get();
-        Optional<String> shownName = service.map(ServiceState::shortName).or(message::service);
+        RolloutCause cause = origin.cause().get();
+        Optional<String> shownName = service.map(ServiceState::shortName).or(origin::service);
         Optional<String> name = service.map(ServiceState::name);
         FailureCause found = ofTask.or(() -> origin.taskFailure()
                         .map(failure ->
@@ -355,8 +349,7 @@ public final class FailureCauses {
         return facts.history()
                 .flatMap(this::undoneByReportedRevision)
                 .orElseGet(() -> ofUndone(
-                        RollbackMessage.decode(undone.reason()),
-                        new RevisionOrigin.AutomaticRollback(undone.failedTask()),
+                        undone.rollback().withTask(undone.rollback().failedTask(), Optional.empty()),
                         (service, cause) ->
                                 service.service().preDeploy() ? tasks.ofRollout(service, cause) : Optional.empty()));
     }

@@ -1,8 +1,8 @@
 package io.stackctl.report;
 
 import io.stackctl.cluster.Task;
+import io.stackctl.cluster.reason.RevisionOrigin;
 import io.stackctl.cluster.reason.RolloutCause;
-import java.util.Optional;
 
 /** A fact that makes a release fail. Services have their full names. */
 public sealed interface Fault {
@@ -10,7 +10,7 @@ public sealed interface Fault {
     record RolloutStopped(String service, RolloutCause cause) implements Fault {}
 
     /** The cluster has undone the revision. {@code reason} is the message in the history. */
-    record RevisionUndone(String reason, Optional<String> failedTask) implements Fault {}
+    record RevisionUndone(String reason, RevisionOrigin.AutomaticRollback rollback) implements Fault {}
 
     /** The task has failed, and is not replaced. */
     record TaskEnded(String service, Task task) implements Fault {}

@@ -50,7 +50,7 @@ public final class PartialStatus {
                 status.nodes(),
                 status.at(),
                 status.rollbackReason(),
-                status.failedTask());
+                status.rollback());
     }
 
     private static boolean keepsReleaseOpen(Service service) {

@@ -74,7 +74,7 @@ public record ReleaseFacts(
                 state.nodes().values().toList(),
                 state.at(),
                 StackPhase.rollbackReason(stack),
-                stack.current().flatMap(revision -> revision.origin().failedTask()));
+                stack.current().flatMap(revision -> revision.origin().rollback()));
         return of(status, Optional.of(stack), specsOfTasks(state, status));
     }
 

@@ -2,7 +2,6 @@ package io.stackctl.report;
 
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Task;
-import io.stackctl.cluster.reason.RollbackMessage;
 import io.stackctl.release.rollback.SecretChanges;
 import io.stackctl.rollout.SlotHealth;
 import java.util.ArrayList;
@@ -17,8 +16,8 @@ final class ReleaseNotes {
         StackStatus status = facts.status();
         var notes = new ArrayList<String>();
         if (status.stackRevision() > facts.expected().stackRevision()) {
-            status.rollbackReason()
-                    .map(message -> RollbackMessage.decode(message).notes())
+            status.undone()
+                    .map(undone -> undone.rollback().notes())
                     .filter(text -> !text.isEmpty())
                     .map(TaskDescriptions::oneLine)
                     .ifPresent(notes::add);

@@ -2,6 +2,7 @@ package io.stackctl.report;
 
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Revision;
+import io.stackctl.cluster.reason.RevisionOrigin;
 import io.stackctl.view.StackPhase;
 import java.time.Duration;
 import java.time.Instant;
@@ -14,7 +15,7 @@ import java.util.Optional;
  * @param stackRevision the stack's revision number; 0 if the stack does not exist
  * @param at the time on the leader's clock
  * @param rollbackReason why the stack was rolled back automatically
- * @param failedTask the ID of the task whose failure caused that rollback
+ * @param rollback the facts of that rollback; empty if a user requested it
  */
 public record StackStatus(
         Revision revision,
@@ -25,7 +26,7 @@ public record StackStatus(
         List<Node> nodes,
         Instant at,
         Optional<String> rollbackReason,
-        Optional<String> failedTask) {
+        Optional<RevisionOrigin.AutomaticRollback> rollback) {
     public StackStatus {
         services = List.copyOf(services);
         nodes = List.copyOf(nodes);
@@ -47,11 +48,17 @@ public record StackStatus(
     /** The same status at a later time. */
     public StackStatus after(Duration elapsed) {
         return new StackStatus(
-                revision, name, phase, stackRevision, services, nodes, at.plus(elapsed), rollbackReason, failedTask);
+                revision, name, phase, stackRevision, services, nodes, at.plus(elapsed), rollbackReason, rollback);
     }
 
     boolean hasServiceRollingBack() {
         return services.stream()
                 .anyMatch(service -> service.service().progress().isRollingBack());
+    }
+
+    /** Present if the current revision is the rollback of a failed one. */
+    Optional<Fault.RevisionUndone> undone() {
+        return rollbackReason.map(reason -> new Fault.RevisionUndone(
+                reason, rollback.orElseGet(() -> RevisionOrigin.AutomaticRollback.unexplained(reason))));
     }
 }

@@ -24,9 +24,9 @@ final class StoredCauses {
             return failed + "; " + UNKNOWN;
         }
         // A task that has an exit code did start.
-        TaskError decoded = new TaskError.Untyped(error.get()).decoded();
-        return decoded instanceof TaskError.Exited || decoded instanceof TaskError.StoppedUnhealthy
-                ? failed + ": " + decoded.summary()
+        TaskError found = error.get();
+        return found instanceof TaskError.Exited || found instanceof TaskError.StoppedUnhealthy
+                ? failed + ": " + found.summary()
                 : cause.text();
     }
 }

@@ -83,9 +83,7 @@ public sealed interface Verdict {
     }
 
     private static RolledBack rolledBack(StackStatus status) {
-        return new RolledBack(status.rollbackReason()
-                .map(reason -> List.<Fault>of(new Fault.RevisionUndone(reason, status.failedTask())))
-                .orElseGet(() -> stoppedRollouts(status)));
+        return new RolledBack(status.undone().map(List::<Fault>of).orElseGet(() -> stoppedRollouts(status)));
     }
 
     private static boolean isPruned(ServiceState service, Expectation expected) {

@@ -28,7 +28,7 @@ public final class IgnoredFailures {
     public static boolean isMarked(Task task) {
         return task.phase() == Phase.FAILED
                 && task.status().typedWarnings().stream()
-                        .anyMatch(warning -> warning.decodedKind() == TaskWarning.Kind.IGNORED_FAILURE);
+                        .anyMatch(warning -> warning.kind() == TaskWarning.Kind.IGNORED_FAILURE);
     }
 
     /** Whether the task has completed, or its failure is ignored. */

@@ -129,7 +129,7 @@ public sealed interface SlotWait {
             case WaitReason.Restore restore -> new Restore(restore.volume());
             case WaitReason.NamespaceOwner owner -> new NamespaceOwner(owner.service());
             case WaitReason.Dependency _ -> new Dependency();
-            case WaitReason.RestartDelay _, WaitReason.Unschedulable _, WaitReason.Network _, WaitReason.Untyped _ ->
+            case WaitReason.RestartDelay _, WaitReason.Unschedulable _, WaitReason.Network _, WaitReason.Other _ ->
                 new Obstacle();
         };
     }

@@ -3,6 +3,7 @@ package io.stackctl.standby;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Task;
+import io.stackctl.cluster.reason.Advice;
 import io.stackctl.cluster.reason.WaitReason;
 import io.stackctl.cluster.standby.StandbyState;
 import io.stackctl.spec.Lease;
@@ -62,9 +63,9 @@ public record DueFailovers(ClusterState state, List<StandbyGroup> groups) {
 
     private WaitReason announce(StandbyGroup group) {
         if (AbsentDaemons.delaysFailover(state, group)) {
-            return new WaitReason.Volume("volume " + group.name() + " " + StandbyText.awaitsSource(state, group)
-                    + "; to fail over now and give up those writes, run `stackctl volume promote " + group.name()
-                    + "`");
+            return new WaitReason.Volume(Advice.of(
+                    "volume " + group.name() + " " + StandbyText.awaitsSource(state, group),
+                    "to fail over now and give up those writes, run `stackctl volume promote " + group.name() + "`"));
         }
         Stream<Duration> leases = group.members().stream()
                 .flatMap(member -> member.spec().pace().lease().stream())
@@ -73,13 +74,15 @@ public record DueFailovers(ClusterState state, List<StandbyGroup> groups) {
                 .max(Comparator.naturalOrder())
                 .orElseThrow();
         var target = new NodeId(group.completeCopy().orElseThrow().node());
-        return new WaitReason.Volume("volume " + group.name() + " is on node "
-                + VolumeReasons.name(state, group.source().orElseThrow())
-                + ", which is down; no action is needed: its standby on node " + VolumeReasons.name(state, target)
-                + " takes over about " + delay.toSeconds()
-                + " s after the last contact, "
-                + (FinalCopies.hasEveryWrite(group.volumes())
-                        ? "with all writes"
-                        : "without the writes since the last copy"));
+        return new WaitReason.Volume(Advice.of(
+                "volume " + group.name() + " is on node "
+                        + VolumeReasons.name(state, group.source().orElseThrow())
+                        + ", which is down",
+                "no action is needed: its standby on node " + VolumeReasons.name(state, target)
+                        + " takes over about " + delay.toSeconds()
+                        + " s after the last contact, "
+                        + (FinalCopies.hasEveryWrite(group.volumes())
+                                ? "with all writes"
+                                : "without the writes since the last copy")));
     }
 }

@@ -160,7 +160,7 @@ final class GroupAffinity {
         var rejection = Scheduler.whyNot(loads, key, Optional.of(node));
         if (volume.isPresent() && !VolumeReasons.isNew(state, volume.get())) {
             return new WaitReason.Volume(VolumeReasons.nodeUnavailable(state, volume.get(), node, rejection)
-                    + " (the service shares its node with " + others + ")");
+                    .followedBy(" (the service shares its node with " + others + ")"));
         }
         return new WaitReason.Unschedulable(
                 "must share node " + VolumeReasons.name(state, node) + " with " + others + ": " + rejection);

@@ -5,6 +5,7 @@ import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
+import io.stackctl.cluster.reason.Advice;
 import io.stackctl.schedule.Constraints;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.storage.TasksBySpec;
@@ -37,13 +38,14 @@ final class SharedStorageUse {
      * Why the slot must not start on the recorded local copy; empty if it may. Tasks do not show which data is the right
      * one, because they may have used the shared storage by mistake, so the operator has to choose.
      */
-    Optional<String> waitReason(ServiceSpec spec, Slot slot) {
+    Optional<Advice> waitReason(ServiceSpec spec, Slot slot) {
         if (sharedNodes.isEmpty() || !isPossibleFor(spec) || !mayHaveNewerData(spec, slot)) {
             return Optional.empty();
         }
-        return Optional.of("volume " + volume.name() + " is recorded on " + VolumeReasons.names(state, volume.nodes())
-                + ", but may have newer data in shared storage on " + VolumeReasons.names(state, sharedNodes)
-                + "; " + howToChooseSharedStorage() + ", or exclude its nodes with a placement constraint");
+        return Optional.of(Advice.of(
+                "volume " + volume.name() + " is recorded on " + VolumeReasons.names(state, volume.nodes())
+                        + ", but may have newer data in shared storage on " + VolumeReasons.names(state, sharedNodes),
+                howToChooseSharedStorage() + ", or exclude its nodes with a placement constraint"));
     }
 
     private String howToChooseSharedStorage() {

@@ -270,7 +270,7 @@ public record VolumeAdoption(List<Change> changes, List<String> notes, List<Stri
 
         private void adopt(LocalVolume volume, SortedSet<NodeId> nodes) {
             if (!state.volumes().contains(volume.name()) && state.volumes().size() + changes.size() >= Limits.VOLUMES) {
-                refusals.add(VolumeReasons.limitReached(volume.name()));
+                refusals.add(VolumeReasons.limitReached(volume.name()).text());
                 return;
             }
             var located = volume;

@@ -1,5 +1,6 @@
 package io.stackctl.volume;
 
+import io.stackctl.cluster.reason.Advice;
 import java.util.Optional;
 
 /** The state of a volume on a node, compared with when a task last used it there. */
@@ -12,18 +13,18 @@ public enum VolumeCondition {
     REPLACED;
 
     /** Why no task may start with the volume, and the commands that fix it; empty if the volume is intact. */
-    public Optional<String> blockingReason(String volume, String node) {
+    public Optional<Advice> blockingReason(String volume, String node) {
         var prefix = "volume " + volume;
         return switch (this) {
             case INTACT -> Optional.empty();
-            case MISSING -> Optional.of(prefix + " has disappeared from node " + node + remedy(volume, node));
+            case MISSING -> Optional.of(Advice.of(prefix + " has disappeared from node " + node, remedy(volume, node)));
             case REPLACED ->
-                Optional.of(prefix + " was deleted and created again on node " + node + remedy(volume, node));
+                Optional.of(Advice.of(prefix + " was deleted and created again on node " + node, remedy(volume, node)));
         };
     }
 
     private static String remedy(String volume, String node) {
-        return "; if it has a backup, restore it with `stackctl backup restore --from " + node + " " + volume
+        return "if it has a backup, restore it with `stackctl backup restore --from " + node + " " + volume
                 + "`, or else import an archive with `stackctl volume import --replace --node "
                 + node + " " + volume
                 + " FILE`, use a node's copy as it is with `stackctl volume move --use-existing " + volume

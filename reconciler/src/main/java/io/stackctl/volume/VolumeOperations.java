@@ -156,7 +156,7 @@ public final class VolumeOperations {
                                     + (volume.nodes().size() > 1 ? " for each node" : "")));
         }
         if (!state.volumes().contains(name) && state.volumes().size() >= Limits.VOLUMES) {
-            return refused(VolumeReasons.limitReached(name));
+            return refused(VolumeReasons.limitReached(name).text());
         }
         return begin(
                 state, List.of(volume), new Transfer(id, Optional.empty(), to, now.plus(Limits.VOLUME_TRANSFER_LEASE)));
@@ -407,7 +407,8 @@ public final class VolumeOperations {
     private static Outcome.Refused refuseAsBusy(ClusterState state, LocalVolume volume) {
         if (volume.transfer().isEmpty()) {
             return refused(VolumeReasons.restoreInProgress(
-                    volume.name(), volume.restores().getFirst()));
+                            volume.name(), volume.restores().getFirst())
+                    .text());
         }
         if (volume.standby().flatMap(StandbyState::promotion).isPresent()) {
             return refused(VolumeReasons.transferInProgress(

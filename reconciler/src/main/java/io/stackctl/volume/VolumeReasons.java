@@ -6,6 +6,7 @@ import io.stackctl.cluster.Limits;
 import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.reason.Advice;
 import io.stackctl.cluster.standby.StandbyState;
 import io.stackctl.storage.VolumeRemedies;
 import java.util.Collection;
@@ -35,11 +36,12 @@ public final class VolumeReasons {
     }
 
     /** {@code rejection}: why the scheduler does not use the node. */
-    static String nodeUnavailable(ClusterState state, String volume, NodeId id, String rejection) {
+    static Advice nodeUnavailable(ClusterState state, String volume, NodeId id, String rejection) {
         var name = name(state, id);
         var prefix = "volume " + volume + " is on node " + name;
         if (isNew(state, volume)) {
-            return "node " + name + " " + writableCopyReason(rejection);
+            Advice copy = writableCopyReason(rejection);
+            return new Advice("node " + name + " " + copy.problem(), copy.remedy());
         }
         var remedies = VolumeRemedies.of(state, volume, id);
         var found = state.nodes().get(id);
@@ -54,45 +56,50 @@ public final class VolumeReasons {
             if (!SuggestedCommand.isReady(state, id)
                     && !SuggestedCommand.isReady(state, standbyNode)
                     && state.nodes().contains(standbyNode)) {
-                return prefix
-                        + (found.isEmpty()
-                                ? ", which was removed from the cluster; bring"
-                                : ", which is down; bring the node back, or bring")
-                        + " back node " + name(state, standbyNode) + ", which has its standby";
+                String bringBack = "bring back node " + name(state, standbyNode) + ", which has its standby";
+                return found.isEmpty()
+                        ? Advice.of(prefix + ", which was removed from the cluster", bringBack)
+                        : Advice.of(prefix + ", which is down", "bring the node back, or " + bringBack);
             }
             if (found.isEmpty()) {
-                return prefix + ", which was removed from the cluster; " + promote;
+                return Advice.of(prefix + ", which was removed from the cluster", promote);
             }
             if (found.get().status().state() != Node.State.READY) {
-                return prefix + ", which is down; bring the node back, or " + promote;
+                return Advice.of(prefix + ", which is down", "bring the node back, or " + promote);
             }
             if (found.get().description().engine().isEmpty()) {
-                return prefix + ", whose engine does not respond; start the engine";
+                return Advice.of(prefix + ", whose engine does not respond", "start the engine");
             }
             if (found.get().availability() == Node.Availability.DRAIN
                     && standby.failure().isEmpty()) {
-                return "volume " + volume + " is waiting to move from the drained node " + name + " to its standby";
+                return Advice.of(
+                        "volume " + volume + " is waiting to move from the drained node " + name + " to its standby");
             }
         }
         if (found.isEmpty()) {
-            return prefix + ", which was removed from the cluster; " + restoreHint(state, volume, name)
-                    + remedies.reclaimOrForget();
+            return Advice.of(
+                    prefix + ", which was removed from the cluster",
+                    restoreHint(state, volume, name) + remedies.reclaimOrForget());
         }
         var node = found.get();
         if (node.status().state() != Node.State.READY) {
-            return prefix + ", which is down; bring the node back, or " + restoreHint(state, volume, name)
-                    + (VolumeRemedies.mayHaveRejoined(state, id) ? remedies.reclaimOrForget() : remedies.forget());
+            return Advice.of(
+                    prefix + ", which is down",
+                    "bring the node back, or " + restoreHint(state, volume, name)
+                            + (VolumeRemedies.mayHaveRejoined(state, id)
+                                    ? remedies.reclaimOrForget()
+                                    : remedies.forget()));
         }
         if (node.hasAnnouncedShutdown()) {
-            return prefix + ", which is shutting down";
+            return Advice.of(prefix + ", which is shutting down");
         }
         Optional<String> move = new VolumeAdvice(state, volume, id).move();
         String activateOrMove =
                 activateHint(state, id) + move.map(text -> ", or " + text).orElse("");
         return switch (node.availability()) {
-            case ACTIVE -> prefix + " (" + rejection + "); " + move.orElse(NO_TARGET);
-            case PAUSE -> prefix + ", which is paused; " + activateOrMove;
-            case DRAIN -> prefix + ", which is drained; " + activateOrMove;
+            case ACTIVE -> Advice.of(prefix + " (" + rejection + ")", move.orElse(NO_TARGET));
+            case PAUSE -> Advice.of(prefix + ", which is paused", activateOrMove);
+            case DRAIN -> Advice.of(prefix + ", which is drained", activateOrMove);
         };
     }
 
@@ -108,10 +115,11 @@ public final class VolumeReasons {
      * The message for a node that cannot run the service, but has the writable copy of uploaded files that a new volume
      * must take over.
      */
-    public static String writableCopyReason(String rejection) {
-        return "has the data that tasks wrote to a bind-mounted directory, but cannot run the service: " + rejection
-                + "; activate the node, keep the bind as it is with `x-bind: upload`, or save the files with"
-                + " `stackctl cp` and remove the service that wrote them";
+    public static Advice writableCopyReason(String rejection) {
+        return Advice.of(
+                "has the data that tasks wrote to a bind-mounted directory, but cannot run the service: " + rejection,
+                "activate the node, keep the bind as it is with `x-bind: upload`, or save the files with"
+                        + " `stackctl cp` and remove the service that wrote them");
     }
 
     private static String activateHint(ClusterState state, NodeId node) {
@@ -127,16 +135,17 @@ public final class VolumeReasons {
     }
 
     /** The message for a task whose volumes are on different nodes. */
-    public static String split(ClusterState state, List<LocalVolume> volumes) {
-        return volumes.stream()
+    public static Advice split(ClusterState state, List<LocalVolume> volumes) {
+        return Advice.of(
+                volumes.stream()
                         .map(volume -> "volume " + volume.name() + " is on " + names(state, volume.nodes()))
-                        .collect(Collectors.joining(", and "))
-                + "; the task needs them on one node"
-                + volumes.reversed().stream()
-                        .flatMap(volume -> towardOthers(state, volume, volumes).stream())
-                        .findFirst()
-                        .map(remedy -> ": " + remedy)
-                        .orElse(", but none of them can be moved to the others now");
+                        .collect(Collectors.joining(", and ")),
+                "the task needs them on one node"
+                        + volumes.reversed().stream()
+                                .flatMap(volume -> towardOthers(state, volume, volumes).stream())
+                                .findFirst()
+                                .map(remedy -> ": " + remedy)
+                                .orElse(", but none of them can be moved to the others now"));
     }
 
     private static Optional<String> towardOthers(ClusterState state, LocalVolume moved, List<LocalVolume> volumes) {
@@ -173,23 +182,28 @@ public final class VolumeReasons {
                 + " to node " + name(state, transfer.to());
     }
 
-    public static String restoreInProgress(String volume, LocalVolume.Restore restore) {
+    public static Advice restoreInProgress(String volume, LocalVolume.Restore restore) {
         var cancel = "`stackctl backup restore --cancel " + volume + "`";
         if (restore.awaitsNode()) {
-            return "volume " + volume + " was on node " + restore.hostname()
-                    + ", which has not reconnected since the cluster was restored; restore its copy with `stackctl backup restore --from "
-                    + restore.hostname() + " --node NODE " + volume + "`, or accept the data on the new nodes with "
-                    + cancel;
+            return Advice.of(
+                    "volume " + volume + " was on node " + restore.hostname()
+                            + ", which has not reconnected since the cluster was restored",
+                    "restore its copy with `stackctl backup restore --from "
+                            + restore.hostname() + " --node NODE " + volume
+                            + "`, or accept the data on the new nodes with "
+                            + cancel);
         }
         if (restore.snapshot().isEmpty()) {
-            return "volume " + volume + " was on node " + restore.hostname()
-                    + " and has no backup; abandon the data with " + cancel;
+            return Advice.of(
+                    "volume " + volume + " was on node " + restore.hostname() + " and has no backup",
+                    "abandon the data with " + cancel);
         }
-        return "volume " + volume + " is being restored from a backup"
-                + (restore.error().isEmpty()
-                        ? ""
-                        : ", but " + restore.error() + "; the restore is retried until you start another one or run "
-                                + cancel);
+        String problem = "volume " + volume + " is being restored from a backup";
+        return restore.error().isEmpty()
+                ? Advice.of(problem)
+                : Advice.of(
+                        problem + ", but " + restore.error(),
+                        "the restore is retried until you start another one or run " + cancel);
     }
 
     /** Suggests a restore if the volume has a backup. */
@@ -209,8 +223,9 @@ public final class VolumeReasons {
                 : "";
     }
 
-    static String limitReached(String volume) {
-        return "volume " + volume + " cannot be created, because the cluster has " + Limits.VOLUMES
-                + " volumes; remove unused ones with `stackctl volume rm`";
+    static Advice limitReached(String volume) {
+        return Advice.of(
+                "volume " + volume + " cannot be created, because the cluster has " + Limits.VOLUMES + " volumes",
+                "remove unused ones with `stackctl volume rm`");
     }
 }

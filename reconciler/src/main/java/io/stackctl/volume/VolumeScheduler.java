@@ -9,6 +9,7 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.Task;
+import io.stackctl.cluster.reason.Advice;
 import io.stackctl.cluster.reason.WaitReason;
 import io.stackctl.schedule.NodeLoads;
 import io.stackctl.schedule.Scheduler;
@@ -52,7 +53,7 @@ public final class VolumeScheduler {
      *
      * @param reasonToStay why the task waits for that node; if empty, it only prefers the node
      */
-    public record Home(NodeId node, Optional<String> reasonToStay) {}
+    public record Home(NodeId node, Optional<Advice> reasonToStay) {}
 
     private final VolumeIndex index;
     private final GroupAffinity groups;
@@ -145,7 +146,7 @@ public final class VolumeScheduler {
         }
         if (home.isPresent()
                 && (allowed instanceof VolumeAffinity.Nodes.Any || allowed instanceof VolumeAffinity.Nodes.Preferred)) {
-            Optional<String> reason = home.get().reasonToStay();
+            Optional<Advice> reason = home.get().reasonToStay();
             NodeId wanted = home.get().node();
             boolean suits = reason.isPresent()
                     || (!hasWrongCopy(state, spec, slot, wanted)
@@ -253,7 +254,7 @@ public final class VolumeScheduler {
             var transfer = volume.transfer();
             if (transfer.isPresent() && mayUse(transfer.get()::involves, slot, allowed)) {
                 return Optional.of(new WaitReason.Volume(
-                        VolumeReasons.transferInProgress(state, mount.name(), transfer.get()), true));
+                        Advice.of(VolumeReasons.transferInProgress(state, mount.name(), transfer.get())), true));
             }
         }
         return Optional.empty();
@@ -261,7 +262,7 @@ public final class VolumeScheduler {
 
     /** A restore without a snapshot never runs. It only holds the volume until a user abandons the data. */
     private static WaitReason restoreReason(String volume, LocalVolume.Restore restore) {
-        String explanation = VolumeReasons.restoreInProgress(volume, restore);
+        Advice explanation = VolumeReasons.restoreInProgress(volume, restore);
         return restore.snapshot().isEmpty()
                 ? new WaitReason.Volume(explanation)
                 : new WaitReason.Restore(volume, explanation);

@@ -7,11 +7,14 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Status;
+import io.stackctl.cluster.reason.TaskActivity;
+import io.stackctl.cluster.reason.TaskError;
 import io.stackctl.plan.Deploys;
 import io.stackctl.plan.Specs;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** Tests the events that a transaction produces. */
@@ -50,12 +53,15 @@ class ClusterEventsTest {
         var failed = new Status(
                 Phase.FAILED,
                 NOW,
-                "failed",
-                Optional.of("task: non-zero exit (3)"),
+                TaskActivity.routine("failed"),
+                Optional.of(new TaskError.Exited(3, "")),
                 Optional.of(3),
                 Optional.of("c1"),
                 Optional.empty(),
-                List.of());
+                List.of(),
+                false,
+                List.of(),
+                new TreeMap<>());
         var change = new Change.PutTask(task.reporting(failed));
         cluster.change(change);
         assertThat(lines(before, List.of(change, change)))

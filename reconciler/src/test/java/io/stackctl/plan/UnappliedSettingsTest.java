@@ -8,6 +8,7 @@ import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Status;
+import io.stackctl.cluster.reason.TaskActivity;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.MountSpec;
@@ -216,12 +217,15 @@ class UnappliedSettingsTest {
         var status = new Status(
                 Phase.RUNNING,
                 Deploys.NOW,
-                "started",
+                TaskActivity.routine("started"),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.of("container"),
                 Optional.of(Deploys.NOW),
-                List.of());
+                List.of(),
+                false,
+                List.of(),
+                new TreeMap<>());
         deploys.state().tasks().values().forEach(task -> deploys.change(new Change.PutTask(task.reporting(status))));
         deploys.change(new Change.PutNode(Deploys.node("node-b")));
     }

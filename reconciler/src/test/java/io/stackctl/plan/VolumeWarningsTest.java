@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Status;
+import io.stackctl.cluster.reason.TaskActivity;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.MountSpec;
@@ -77,12 +78,15 @@ class VolumeWarningsTest {
             var status = new Status(
                     Phase.RUNNING,
                     Deploys.NOW,
-                    "started",
+                    TaskActivity.routine("started"),
                     Optional.empty(),
                     Optional.empty(),
                     Optional.of("container"),
                     Optional.of(Deploys.NOW),
-                    List.of());
+                    List.of(),
+                    false,
+                    List.of(),
+                    new TreeMap<>());
             deploys.change(new Change.PutTask(task.reporting(status)));
         }
     }

@@ -14,9 +14,11 @@ import io.stackctl.cluster.Status;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskId;
 import io.stackctl.cluster.TaskKey;
+import io.stackctl.cluster.reason.TaskActivity;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** Builds tasks for tests of individual rules. */
 final class Tasks {
@@ -47,7 +49,17 @@ final class Tasks {
     static Task ended(Phase phase, Instant at, Optional<Instant> runningSince, Attempts attempts) {
         var task = task(1, "n1", Phase.RUNNING);
         var status = new Status(
-                phase, at, "", Optional.empty(), Optional.empty(), Optional.empty(), runningSince, List.of());
+                phase,
+                at,
+                TaskActivity.routine(""),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                runningSince,
+                List.of(),
+                false,
+                List.of(),
+                new TreeMap<>());
         return new Task(
                 task.key(),
                 task.version(),
@@ -62,7 +74,7 @@ final class Tasks {
                 task.notBefore(),
                 attempts,
                 task.addresses(),
-                task.waiting());
+                task.waitReason());
     }
 
     /** Returns a task for the replica with the given ID and position in the Raft log. */
@@ -82,6 +94,6 @@ final class Tasks {
                 task.notBefore(),
                 task.attempts(),
                 task.addresses(),
-                task.waiting());
+                task.waitReason());
     }
 }

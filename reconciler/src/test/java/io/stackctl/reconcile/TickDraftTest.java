@@ -8,9 +8,12 @@ import io.stackctl.cluster.Limits;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Status;
 import io.stackctl.cluster.Task;
+import io.stackctl.cluster.reason.TaskActivity;
+import io.stackctl.cluster.reason.TaskError;
 import io.stackctl.spec.Immutable;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -20,12 +23,15 @@ class TickDraftTest {
                 .reporting(new Status(
                         Phase.FAILED,
                         Tasks.START,
-                        "",
-                        Optional.of(error),
+                        TaskActivity.routine(""),
+                        Optional.of(new TaskError.Other(error)),
                         Optional.empty(),
                         Optional.empty(),
                         Optional.empty(),
-                        List.of()));
+                        List.of(),
+                        false,
+                        List.of(),
+                        new TreeMap<>()));
     }
 
     @Test

@@ -14,6 +14,7 @@ import io.stackctl.cluster.Status;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskId;
 import io.stackctl.cluster.TaskKey;
+import io.stackctl.cluster.reason.TaskActivity;
 import io.stackctl.cluster.reason.WaitReason;
 import io.stackctl.plan.Specs;
 import io.stackctl.schedule.Place;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -84,12 +86,15 @@ final class Histories {
         var status = new Status(
                 phase,
                 phase.terminal() ? end : start,
-                "",
+                TaskActivity.routine(""),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.of(start).filter(_ -> ran),
-                List.of());
+                List.of(),
+                false,
+                List.of(),
+                new TreeMap<>());
         Serving serving = phase == Phase.RUNNING ? new Serving.In(Revision.ZERO) : Serving.PENDING;
         var task = new Task(
                 new TaskKey(new ServiceId("web"), new TaskId("t" + replica + "x" + attempts.total())),

@@ -3,6 +3,7 @@ package io.stackctl.rollout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.Task;
+import io.stackctl.cluster.reason.Advice;
 import io.stackctl.cluster.reason.WaitReason;
 import io.stackctl.schedule.Place;
 import org.junit.jupiter.api.Test;
@@ -40,7 +41,9 @@ class ServiceVerdictTest {
 
     @Test
     void aTransferIsWaitedFor() {
-        Task task = Histories.slot(1, "unplaced:60").newest().withWaitReason(new WaitReason.Volume("moving", true));
+        Task task = Histories.slot(1, "unplaced:60")
+                .newest()
+                .withWaitReason(new WaitReason.Volume(Advice.of("moving"), true));
         assertThat(ServiceVerdict.ofTask(Histories.SPEC, task, Histories.NOW).isBroken(Histories.NOW))
                 .isFalse();
     }

@@ -5,6 +5,7 @@ import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeCondition;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.format.Feature;
+import io.stackctl.cluster.reason.Advice;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Platform;
 import java.time.Instant;
@@ -131,6 +132,7 @@ public final class Nodes {
     }
 
     static Node with(Node node, NodeCondition.Kind kind) {
-        return node.withConditions(List.of(new NodeCondition(kind, "a problem", Instant.EPOCH)), Instant.EPOCH);
+        return node.withConditions(
+                List.of(new NodeCondition(kind, Advice.of("a problem"), Instant.EPOCH)), Instant.EPOCH);
     }
 }

@@ -12,6 +12,7 @@ import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.StackRevision.Result;
 import io.stackctl.cluster.Status;
 import io.stackctl.cluster.Task;
+import io.stackctl.cluster.reason.RevisionOrigin;
 import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.cluster.reason.TaskError;
 import io.stackctl.report.ServiceState;
@@ -142,7 +143,9 @@ class FailedDeployTest {
                 gone.nodes(),
                 gone.at(),
                 Optional.of("service web: update rolled back due to failure or early termination of task new3"),
-                Optional.of("new3")));
+                Optional.of(RevisionOrigin.AutomaticRollback.unexplained(
+                                "service web: update rolled back due to failure or early termination of task new3")
+                        .withTask(Optional.of("new3"), Optional.empty()))));
         var run = deploy("plain");
         assertThat(run.code()).isEqualTo(3);
         assertThat(run.err()).endsWith("""

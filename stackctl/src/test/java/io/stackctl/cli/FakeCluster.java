@@ -14,7 +14,6 @@ import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackId;
 import io.stackctl.cluster.StackRevision;
-import io.stackctl.cluster.reason.RevisionOrigin;
 import io.stackctl.plan.Consent;
 import io.stackctl.plan.Hazard;
 import io.stackctl.report.ServiceState;
@@ -213,9 +212,8 @@ public final class FakeCluster implements AutoCloseable {
                 .setStackRevision(status.stackRevision())
                 .setAt(status.at().toEpochMilli() * 1_000_000);
         status.rollbackReason().ifPresent(message::setWhyBack);
-        if (status.failedTask().isPresent()) {
-            message.setOrigin(StackCodec.originToMessage(new RevisionOrigin.AutomaticRollback(status.failedTask())));
-        }
+        status.rollback()
+                .ifPresent(rollback -> message.setOrigin(StackCodec.originToMessage(rollback, message.getWhyBack())));
         status.services().forEach(service -> message.addServices(message(service)));
         status.nodes().forEach(node -> message.addNodes(NodeCodec.toMessage(node)));
         return message.build();

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.StackRevision;
-import io.stackctl.cluster.reason.LegacyText;
 import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.outage.Downtime;
 import io.stackctl.outage.Outage;
@@ -25,6 +24,7 @@ import io.stackctl.spec.Rollout;
 import io.stackctl.view.StackPhase;
 import io.stackctl.wire.DowntimeCodec;
 import io.stackctl.wire.ForecastCodec;
+import io.stackctl.wire.LegacyText;
 import io.stackctl.wire.PlanCodec;
 import java.io.IOException;
 import java.nio.file.Files;

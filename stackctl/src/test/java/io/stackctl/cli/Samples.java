@@ -44,6 +44,7 @@ import io.stackctl.spec.Restart;
 import io.stackctl.spec.Rollout;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.view.StackPhase;
+import io.stackctl.wire.LegacyTaskText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -292,7 +293,7 @@ public final class Samples {
     /** Builds a task. Defaults: desired state running, version 1, created by the deploy at revision 100. */
     public static final class TaskBuilder {
         private HealthResults health = HealthResults.NONE;
-        private TaskActivity activity = TaskActivity.untyped("");
+        private TaskActivity activity = TaskActivity.routine("");
         private final Slot slot;
         private Phase phase;
         private Desired desired = Desired.RUNNING;
@@ -408,10 +409,23 @@ public final class Samples {
                     slot,
                     node,
                     desired,
-                    new Status(phase, at, "", error, exitCode, Optional.of("container"), runningSince, List.of())
+                    new Status(
+                                    phase,
+                                    at,
+                                    TaskActivity.routine(""),
+                                    error.map(LegacyTaskText::error),
+                                    exitCode,
+                                    Optional.of("container"),
+                                    runningSince,
+                                    List.of(),
+                                    false,
+                                    List.of(),
+                                    new TreeMap<>())
                             .withPhase(phase, at, activity)
                             .withHealth(health)
-                            .warning(warnings),
+                            .withTypedWarnings(warnings.stream()
+                                    .map(LegacyTaskText::warning)
+                                    .toList()),
                     serving,
                     new Birth(new Revision(born), 0),
                     START,
@@ -419,7 +433,7 @@ public final class Samples {
                     notBefore,
                     attempts,
                     List.of(),
-                    waiting);
+                    waiting.map(LegacyTaskText::waitReason));
         }
     }
 

@@ -44,6 +44,16 @@ class MessageTextTest {
     }
 
     @Test
+    void onlyTheCodecsDecodeSentences() throws IOException {
+        for (Path file : SourceTree.files("java")) {
+            String path = file.toString();
+            if (path.contains("/src/main/") && !path.contains("schemas/wire/")) {
+                assertThat(Files.readString(file)).as(path).doesNotContain("LegacyText", "LegacyTaskText");
+            }
+        }
+    }
+
+    @Test
     void theCheckRecognizesBranchesOnText() {
         assertThat(List.of(
                         "revision.message()\n.startsWith(prefix)",

@@ -19,6 +19,7 @@ import io.stackctl.cluster.Bytes;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeCondition;
+import io.stackctl.cluster.reason.Advice;
 import io.stackctl.fixtures.Await;
 import io.stackctl.fixtures.NodeBuilder;
 import io.stackctl.fixtures.PrintedCommand;
@@ -150,7 +151,7 @@ class ManagerRemediesTest {
     private static Change worker(String name, List<NodeCondition.Kind> kinds) {
         Instant now = Instant.now();
         List<NodeCondition> conditions = kinds.stream()
-                .map(kind -> new NodeCondition(kind, kind + " of " + name, now))
+                .map(kind -> new NodeCondition(kind, Advice.of(kind + " of " + name), now))
                 .toList();
         return new Change.PutNode(NodeBuilder.node(name, 1, now)
                 .with(Node.Role.WORKER, now)

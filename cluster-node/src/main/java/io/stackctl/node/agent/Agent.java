@@ -4,6 +4,7 @@ import io.stackctl.cluster.DataPath;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeCondition;
 import io.stackctl.cluster.Revision;
+import io.stackctl.cluster.reason.Advice;
 import io.stackctl.node.agent.condition.ClockCheck;
 import io.stackctl.node.agent.condition.ConditionMonitor;
 import io.stackctl.node.agent.link.ManagerLink;
@@ -185,11 +186,11 @@ public final class Agent implements AutoCloseable {
      * Reports an unresponsive engine, based on the latest node description. That description is rebuilt periodically
      * and whenever the engine's event stream disconnects or reconnects.
      */
-    private Optional<String> engineProblem() throws IOException {
+    private Optional<Advice> engineProblem() throws IOException {
         var latest = description.orElseThrow(() -> new IOException("the engine has not been queried yet"));
         return latest.engine().isPresent()
                 ? Optional.empty()
-                : Optional.of("its Docker Engine is not responding; start or restart the engine");
+                : Optional.of(Advice.of("its Docker Engine is not responding", "start or restart the engine"));
     }
 
     /** The revision last applied to the node's DNS and load balancing. */

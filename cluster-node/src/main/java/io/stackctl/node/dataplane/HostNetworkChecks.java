@@ -1,5 +1,6 @@
 package io.stackctl.node.dataplane;
 
+import io.stackctl.cluster.reason.Advice;
 import io.stackctl.node.dataplane.routes.HostRoutes;
 import io.stackctl.node.dataplane.rules.EngineRules;
 import io.stackctl.node.dataplane.rules.PacketForwarding;
@@ -38,14 +39,14 @@ public final class HostNetworkChecks {
         this.engineManagesFirewall = engineManagesFirewall;
     }
 
-    public Optional<String> firewallProblem() throws IOException {
+    public Optional<Advice> firewallProblem() throws IOException {
         var problem = network.restoreProblem();
         return problem.isEmpty() && engineManagesFirewall.getAsBoolean()
                 ? EngineRules.find().problem(existingNetworks())
                 : problem;
     }
 
-    public Optional<String> forwardingProblem() throws IOException {
+    public Optional<Advice> forwardingProblem() throws IOException {
         var devices = new ArrayList<String>();
         existingNetworks().forEach(bridge -> devices.add(Bridge.name(bridge.id())));
         if (devices.isEmpty() && !engineManagesFirewall.getAsBoolean()) {
@@ -57,7 +58,7 @@ public final class HostNetworkChecks {
                 .problem(devices, Underlay.defaultRouteInterface().map(NetworkInterface::getName));
     }
 
-    public Optional<String> routeConflict() throws IOException {
+    public Optional<Advice> routeConflict() throws IOException {
         return new HostRoutes().conflict(existingNetworks());
     }
 

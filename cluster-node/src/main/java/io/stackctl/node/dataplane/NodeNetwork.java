@@ -2,6 +2,7 @@ package io.stackctl.node.dataplane;
 
 import io.stackctl.cluster.DataPath;
 import io.stackctl.cluster.NetworkId;
+import io.stackctl.cluster.reason.Advice;
 import io.stackctl.node.dataplane.dns.DnsServer;
 import io.stackctl.node.dataplane.ingress.BindFailure;
 import io.stackctl.node.dataplane.ingress.IngressProxy;
@@ -286,10 +287,10 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
     }
 
     /** Describes why the node's own rules could not be restored at the last check. */
-    Optional<String> restoreProblem() {
+    Optional<Advice> restoreProblem() {
         return Optional.of(restoreProblem)
                 .filter(cause -> !cause.isEmpty())
-                .map(cause -> "cannot restore the daemon's nftables table: " + cause);
+                .map(cause -> Advice.of("cannot restore the daemon's nftables table: " + cause));
     }
 
     /** Also picks up added and removed engine networks that stackctl does not manage. */

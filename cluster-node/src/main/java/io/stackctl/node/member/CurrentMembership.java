@@ -3,6 +3,7 @@ package io.stackctl.node.member;
 import io.grpc.ManagedChannel;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.reason.Advice;
 import io.stackctl.node.agent.LockedLeases;
 import io.stackctl.node.docker.ContainerRuntime;
 import io.stackctl.node.docker.Owner;
@@ -171,7 +172,7 @@ public final class CurrentMembership implements AutoCloseable {
         }
     }
 
-    private Membership create(NodeIdentity identity, Optional<String> standbyReason) throws StoreException {
+    private Membership create(NodeIdentity identity, Optional<Advice> standbyReason) throws StoreException {
         return Membership.open(
                 config, engines, identity, keys, loops, dial, new ReportedChanges(), this::onFailure, standbyReason);
     }
@@ -180,7 +181,7 @@ public final class CurrentMembership implements AutoCloseable {
         var identity = opened.identity();
         membership = Optional.of(opened);
         if (opened.standby().isPresent()) {
-            services.reject(opened.standby().get());
+            services.reject(opened.standby().get().text());
         } else if (opened.isManager()) {
             services.open(opened.services());
             onManager.accept(opened);
@@ -221,7 +222,7 @@ public final class CurrentMembership implements AutoCloseable {
     }
 
     private Membership standBy(Membership manager) throws StoreException {
-        LOG.warn("{}", standby.explanation());
+        LOG.warn("{}", standby.explanation().text());
         services.rejectAsStarting();
         manager.close();
         var standbyMember = start(create(manager.identity(), Optional.of(standby.explanation())));

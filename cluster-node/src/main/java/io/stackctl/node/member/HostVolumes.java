@@ -4,6 +4,7 @@ import io.stackctl.backup.AbsentVolumes;
 import io.stackctl.backup.VolumeCopy;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.LocalVolume;
+import io.stackctl.cluster.reason.Advice;
 import io.stackctl.node.agent.volume.UsedVolumes;
 import io.stackctl.node.agent.volume.VolumeDirectory;
 import io.stackctl.node.control.request.RestoredState;
@@ -61,7 +62,8 @@ final class HostVolumes {
         LocalVolume recorded = saved.volumes().get(name).orElseGet(() -> LocalVolume.named(name));
         if (recorded.awaitsRestore(copy.node())) {
             warnings.add(
-                    VolumeReasons.restoreInProgress(name, recorded.restores().getFirst()));
+                    VolumeReasons.restoreInProgress(name, recorded.restores().getFirst())
+                            .text());
         } else if (copy.node().equals(cluster.self().id())) {
             checkOwn(copy);
         } else {
@@ -75,7 +77,7 @@ final class HostVolumes {
         if (directory.isEmpty()) {
             // The node's host name changes when its agent connects, so the commands name it by ID.
             Optional<String> reason =
-                    used.expect(name).blockingReason(name, copy.node().value());
+                    used.expect(name).blockingReason(name, copy.node().value()).map(Advice::text);
             if (reason.isPresent()) {
                 missing.add(name);
                 warnings.add(reason.get());

@@ -1,5 +1,6 @@
 package io.stackctl.node.member;
 
+import io.stackctl.cluster.reason.Advice;
 import io.stackctl.node.io.DiskUsage;
 import io.stackctl.node.member.identity.MemberLimits;
 import io.stackctl.node.store.StoreLimits;
@@ -13,9 +14,10 @@ import java.util.function.BooleanSupplier;
  */
 record ManagerStandby(Path dataDirectory) {
     /** The error for requests that need a manager. */
-    String explanation() {
-        return "this manager is unavailable because the disk that holds " + dataDirectory
-                + " is full; free space on that disk, and the manager resumes automatically";
+    Advice explanation() {
+        return Advice.of(
+                "this manager is unavailable because the disk that holds " + dataDirectory + " is full",
+                "free space on that disk, and the manager resumes automatically");
     }
 
     /** Whether a failure of the store is attributed to the disk. False if the free space cannot be read. */

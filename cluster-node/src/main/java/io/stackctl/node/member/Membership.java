@@ -8,6 +8,7 @@ import io.stackctl.cluster.NodeCondition;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.RequestId;
 import io.stackctl.cluster.Revision;
+import io.stackctl.cluster.reason.Advice;
 import io.stackctl.node.agent.Agent;
 import io.stackctl.node.agent.HostShutdown;
 import io.stackctl.node.agent.LocalState;
@@ -114,7 +115,7 @@ public final class Membership implements AutoCloseable {
      * Why this manager is on standby, that is, runs without its {@link #manager} components; see {@link
      * ManagerStandby}.
      */
-    private final Optional<String> standby;
+    private final Optional<Advice> standby;
 
     private final KnownManagers managers;
     private final NodeEndpoint endpoint;
@@ -147,7 +148,7 @@ public final class Membership implements AutoCloseable {
             Optional<NodeCredentials> savedCredentials,
             Changes changes,
             FatalExit fatal,
-            Optional<String> standby)
+            Optional<Advice> standby)
             throws IOException {
         this.standby = standby.filter(_ -> hasManagerRole(savedCredentials));
         this.identity = identity;
@@ -282,7 +283,7 @@ public final class Membership implements AutoCloseable {
             Supplier<ManagedChannel> dial,
             Changes changes,
             FatalExit fatal,
-            Optional<String> standby)
+            Optional<Advice> standby)
             throws StoreException {
         try {
             var files = SecretFiles.open(new SecretsDirectory(config.runDirectory()).prepare(), new TmpfsMount());
@@ -333,11 +334,11 @@ public final class Membership implements AutoCloseable {
 
     /** Describes why this manager is on standby, or else any problem with the node's certificate, and the remedy. */
     public Optional<String> problem() {
-        return standby.or(certificate::problem);
+        return standby.map(Advice::text).or(certificate::problem);
     }
 
     /** Present while this manager only runs its agent; see {@link ManagerStandby}. */
-    Optional<String> standby() {
+    Optional<Advice> standby() {
         return standby;
     }
 
@@ -396,7 +397,7 @@ public final class Membership implements AutoCloseable {
 
     /** Continues the cluster with this node as the only manager. */
     public RecoverClusterReply recover(RequestId id) throws StatusException, InterruptedException {
-        return manager.orElseThrow(() -> DaemonRefusals.of(standby.orElseThrow()))
+        return manager.orElseThrow(() -> DaemonRefusals.of(standby.orElseThrow().text()))
                 .recover(id);
     }
 
@@ -440,7 +441,7 @@ public final class Membership implements AutoCloseable {
         manager.ifPresent(role -> ManagerStatus.add(reply, role.state()));
         manager.flatMap(ManagerRole::upgradeProblem)
                 .or(this::problem)
-                .or(lostAddress::problem)
+                .or(() -> lostAddress.problem().map(Advice::text))
                 .ifPresent(reply::setProblem);
         EngineStatus.add(reply, runtime);
     }

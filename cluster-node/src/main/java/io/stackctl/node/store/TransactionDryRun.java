@@ -8,7 +8,6 @@ import io.stackctl.cluster.Transaction;
 import io.stackctl.wire.DecodeException;
 import io.stackctl.wire.FieldFormats;
 import io.stackctl.wire.TransactionCodec;
-import java.util.Optional;
 
 /**
  * A dry run of a transaction before it is proposed. A committed entry that cannot be decoded or applied stops every
@@ -29,15 +28,20 @@ sealed interface TransactionDryRun {
 
     static TransactionDryRun of(ClusterState state, Transaction transaction) {
         int format = format(state, transaction);
-        var newerField = format < LogFormat.HIGHEST
-                ? FieldFormats.newerField(TransactionCodec.toMessage(transaction), format)
-                : Optional.<String>empty();
-        if (newerField.isPresent()) {
-            return refused(
-                    newerField.get() + " can be stored only when every manager supports a Raft log format newer than "
-                            + format + ": upgrade the daemon on all managers first");
-        }
         try {
+            if (format < LogFormat.HIGHEST) {
+                var complete = TransactionCodec.toMessage(transaction);
+                var message = FieldFormats.withoutNewerRefinements(complete, format);
+                var newerField = FieldFormats.newerField(message, format);
+                if (newerField.isPresent()) {
+                    return refused(newerField.get()
+                            + " can be stored only when every manager supports a Raft log format newer than " + format
+                            + ": upgrade the daemon on all managers first");
+                }
+                if (!message.equals(complete)) {
+                    return of(state, TransactionCodec.fromMessage(message));
+                }
+            }
             var entry = LogFormat.encode(transaction, format);
             if (entry.length > StoreLimits.MAX_TRANSACTION_BYTES) {
                 return refused("the change is " + entry.length + " bytes, and the limit is "

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.NodeCondition.Kind;
 import io.stackctl.cluster.format.Feature;
+import io.stackctl.cluster.reason.Advice;
 import io.stackctl.fixtures.Await;
 import io.stackctl.node.store.LogFormat;
 import io.stackctl.node.volume.agent.DirectTransfers;
@@ -28,7 +29,7 @@ class ConditionReportTest {
     private final FakeManager manager = new FakeManager();
     private final WorkerFixture bench;
     private final Agent agent;
-    private volatile Optional<String> dns = Optional.of("no server\n  responds");
+    private volatile Optional<Advice> dns = Optional.of(Advice.of("no server\n  responds"));
 
     ConditionReportTest(@TempDir Path directory) throws IOException {
         bench = new WorkerFixture(directory.resolve("secrets"));
@@ -60,13 +61,13 @@ class ConditionReportTest {
     @Test
     void aProblemIsReportedToEachLeaderUntilItEnds() {
         sendFormat(Feature.MINIMUM_FORMAT);
-        awaitProblems(Map.of(Kind.DNS, "no server responds"));
+        awaitProblems(Map.of(Kind.DNS, Advice.of("no server responds")));
 
         manager.endSession();
         awaitSession(2);
         manager.received.clear();
         sendFormat(Feature.MINIMUM_FORMAT);
-        awaitProblems(Map.of(Kind.DNS, "no server responds"));
+        awaitProblems(Map.of(Kind.DNS, Advice.of("no server responds")));
 
         dns = Optional.empty();
         awaitProblems(Map.of());
@@ -74,7 +75,7 @@ class ConditionReportTest {
 
     @Test
     void aSessionReportsConditionsBeforeItLearnsTheClustersFormat() {
-        awaitProblems(Map.of(Kind.DNS, "no server responds"));
+        awaitProblems(Map.of(Kind.DNS, Advice.of("no server responds")));
     }
 
     @Test
@@ -96,7 +97,7 @@ class ConditionReportTest {
         manager.send(ManagerMessage.newBuilder().setMembership(membership).build());
     }
 
-    private void awaitProblems(Map<Kind, String> expected) {
+    private void awaitProblems(Map<Kind, Advice> expected) {
         Await.until("the agent reports " + expected, LIMIT, () -> {
             bench.clock.pass(Duration.ofSeconds(1));
             return latest().filter(report -> !report.undecided().contains(Kind.DNS))

@@ -6,6 +6,8 @@ import io.grpc.stub.StreamObserver;
 import io.stackctl.cluster.Limits;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Status;
+import io.stackctl.cluster.reason.TaskActivity;
+import io.stackctl.cluster.reason.TaskError;
 import io.stackctl.fixtures.SpecBuilder;
 import io.stackctl.node.agent.ProcessCluster;
 import io.stackctl.node.control.loop.StatusReports;
@@ -45,12 +47,15 @@ final class HostileAgentTest {
             var output = new Status(
                     Phase.FAILED,
                     Instant.EPOCH,
-                    LONG,
-                    Optional.of(LONG),
+                    TaskActivity.routine(LONG),
+                    Optional.of(new TaskError.Other(LONG)),
                     Optional.of(1),
                     Optional.of(LONG),
                     Optional.empty(),
-                    Collections.nCopies(Limits.HOST_PORTS + 1, port));
+                    Collections.nCopies(Limits.HOST_PORTS + 1, port),
+                    false,
+                    List.of(),
+                    new TreeMap<>());
             var statuses = new TreeMap<>(java.util.Map.of(task.key(), output));
             var changes = StatusReports.changes(state, task.node().orElseThrow(), statuses, state.at());
 

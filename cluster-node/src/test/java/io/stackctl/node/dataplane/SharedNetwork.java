@@ -21,6 +21,7 @@ import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskAddress;
 import io.stackctl.cluster.TaskId;
 import io.stackctl.cluster.TaskKey;
+import io.stackctl.cluster.reason.TaskActivity;
 import io.stackctl.fixtures.LargeCluster;
 import io.stackctl.fixtures.SpecBuilder;
 import io.stackctl.node.dataplane.rules.StartingTasks;
@@ -37,6 +38,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** Two nodes and one network, {@code stack0}, as the first node's agent sees them after each transaction. */
 final class SharedNetwork {
@@ -120,12 +122,15 @@ final class SharedNetwork {
         var status = new Status(
                 Phase.STARTING,
                 Instant.EPOCH,
-                "",
+                TaskActivity.routine(""),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.of("%012dabcdef".formatted(tasks)),
                 Optional.empty(),
-                List.of());
+                List.of(),
+                false,
+                List.of(),
+                new TreeMap<>());
         return put(new Task(
                 new TaskKey(service.id(), new TaskId("task" + tasks)),
                 SpecVersion.FIRST,

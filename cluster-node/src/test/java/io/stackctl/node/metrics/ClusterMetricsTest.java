@@ -8,6 +8,7 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeCondition;
 import io.stackctl.cluster.NodeCondition.Kind;
+import io.stackctl.cluster.reason.Advice;
 import io.stackctl.fixtures.NodeBuilder;
 import java.time.Instant;
 import java.util.List;
@@ -20,7 +21,10 @@ class ClusterMetricsTest {
     void eachConditionIsOneSeriesThatEndsWithIt() {
         var healthy = NodeBuilder.node("w1", 1, NOW);
         var impaired = healthy.withConditions(
-                List.of(new NodeCondition(Kind.DNS, "silent", NOW), new NodeCondition(Kind.DISK_LOW, "low", NOW)), NOW);
+                List.of(
+                        new NodeCondition(Kind.DNS, Advice.of("silent"), NOW),
+                        new NodeCondition(Kind.DISK_LOW, Advice.of("low"), NOW)),
+                NOW);
         var node = Labels.of(
                 "node",
                 healthy.description().hostname(),

@@ -8,10 +8,13 @@ import io.stackctl.cluster.ClusterSettings;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.Transaction;
+import io.stackctl.cluster.reason.Advice;
+import io.stackctl.cluster.reason.WaitReason;
 import io.stackctl.fixtures.RandomRecords;
 import io.stackctl.wire.DecodeException;
 import io.stackctl.wire.FieldFormats;
 import io.stackctl.wire.TaskCodec;
+import io.stackctl.wire.TransactionCodec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -65,5 +68,32 @@ class TransactionDryRunTest {
                         state,
                         new Transaction(state.revision(), Instant.EPOCH, "found", List.of(), List.of(put), List.of())))
                 .isInstanceOf(TransactionDryRun.Passed.class);
+    }
+
+    @Test
+    void format13StoresARefinedSentenceAsItsTextInsteadOfRefusingIt() throws DecodeException {
+        var advice = Advice.of("volume a is on node n", "bring it back; or forget it");
+        assertThat(storedAdvice(14, advice)).isEqualTo(advice);
+        assertThat(storedAdvice(13, advice))
+                .isEqualTo(Advice.of("volume a is on node n; bring it back", "or forget it"));
+    }
+
+    private static Advice storedAdvice(int format, Advice advice) throws DecodeException {
+        var state = ClusterState.EMPTY.with(new Change.PutSettings(ClusterSettings.INITIAL.withFormat(format)));
+        var task = TaskCodec.fromMessage(FieldFormats.withoutNewerFields(
+                TaskCodec.toMessage(RandomRecords.full(new Random(1)).next(Task.class)), 13));
+        var put = new Change.PutTask(task.withWaitReason(new WaitReason.Volume(advice)));
+        var passed = (TransactionDryRun.Passed) TransactionDryRun.of(
+                state, new Transaction(state.revision(), Instant.EPOCH, "test", List.of(), List.of(put), List.of()));
+
+        assertThat(LogFormat.decode(passed.entry().toArray())).isEqualTo(passed.transaction());
+        assertThat(FieldFormats.newerField(TransactionCodec.toMessage(passed.transaction()), format))
+                .isEmpty();
+        return ((WaitReason.Volume) passed.after()
+                        .tasks()
+                        .get(task.key())
+                        .flatMap(Task::waitReason)
+                        .orElseThrow())
+                .advice();
     }
 }

@@ -4,13 +4,6 @@ import java.util.Optional;
 
 /** A container outside the cluster that keeps a task's volume mounted for writing. */
 public record ForeignWriter(String container, String volume) {
-    public static Optional<ForeignWriter> of(TaskWarning warning) {
-        return warning.kind() == TaskWarning.Kind.UNTYPED
-                ? LegacyTaskText.foreignWriter(warning.text())
-                : warning.storedWriter();
-    }
-
-    /** Below log format 12, only the sentence is stored, so {@link LegacyTaskText} must be able to decode it. */
     public TaskWarning warning() {
         return new TaskWarning(
                 TaskWarning.Kind.FOREIGN_WRITER,

@@ -15,6 +15,11 @@ public sealed interface RevisionOrigin {
         return Optional.empty();
     }
 
+    /** Present if the revision is an automatic rollback. */
+    default Optional<AutomaticRollback> rollback() {
+        return this instanceof AutomaticRollback rollback ? Optional.of(rollback) : Optional.empty();
+    }
+
     /** The full names of the services that the revision's deploy left as they were. */
     default List<String> skippedServices() {
         return List.of();
@@ -43,10 +48,37 @@ public sealed interface RevisionOrigin {
     /** A change to one service that joined an unfinished release. Unlike a deploy, it prunes nothing. */
     record ManualChange() implements RevisionOrigin {}
 
-    /** The cluster undid the preceding revision, because its rollout or a pre-deploy command failed. */
-    record AutomaticRollback(Optional<String> failedTask, Optional<String> taskFailure) implements RevisionOrigin {
-        public AutomaticRollback(Optional<String> failedTask) {
-            this(failedTask, Optional.empty());
+    /**
+     * The cluster undid the preceding revision, because its rollout or a pre-deploy command failed. This is the only
+     * lasting record of the failure.
+     *
+     * @param service the name of the service that failed, with or without the stack's prefix
+     * @param cause contains no output of a health check or lifecycle hook
+     * @param notes what the rollback could not restore; empty if it restored everything
+     */
+    record AutomaticRollback(
+            Optional<String> failedTask,
+            Optional<String> taskFailure,
+            Optional<String> service,
+            Optional<RolloutCause> cause,
+            String notes)
+            implements RevisionOrigin {
+        /** A rollback of which only a message is known. */
+        public static AutomaticRollback unexplained(String message) {
+            return new AutomaticRollback(
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.of(new RolloutCause.Unrecognized(message, false)),
+                    "");
+        }
+
+        public AutomaticRollback withTask(Optional<String> id, Optional<String> failure) {
+            return new AutomaticRollback(id, failure, service, cause, notes);
+        }
+
+        public AutomaticRollback withNotes(String other) {
+            return new AutomaticRollback(failedTask, taskFailure, service, cause, other);
         }
     }
 }

@@ -48,11 +48,11 @@ public sealed interface RolloutCause {
     }
 
     /** The rollout ended with slots that never came up. {@code error} is the error in one of them. */
-    record TasksNotStarted(int count, Optional<String> error) implements RolloutCause {
+    record TasksNotStarted(int count, Optional<TaskError> error) implements RolloutCause {
         @Override
         public String text() {
             return count + (count == 1 ? " task" : " tasks") + " failed to start"
-                    + error.map(": "::concat).orElse("");
+                    + error.map(found -> ": " + found.text()).orElse("");
         }
     }
 

@@ -6,8 +6,7 @@ public record TaskActivity(Kind kind, String text) {
 
     /** What the activity means for decisions. */
     public enum Kind {
-        /** Only the text is known. */
-        UNTYPED,
+
         /** The text adds nothing to the phase. */
         ROUTINE,
         /** The text names something that the agent waits for, such as an image pull. */
@@ -24,19 +23,11 @@ public record TaskActivity(Kind kind, String text) {
         return new TaskActivity(Kind.WAITING, text);
     }
 
-    public static TaskActivity untyped(String text) {
-        return new TaskActivity(Kind.UNTYPED, text);
-    }
-
     public boolean isWaiting() {
-        return decodedKind() == Kind.WAITING;
+        return kind == Kind.WAITING;
     }
 
     public boolean isProcessStarted() {
-        return decodedKind() == Kind.PROCESS_STARTED;
-    }
-
-    private Kind decodedKind() {
-        return kind == Kind.UNTYPED ? LegacyTaskText.activityKind(text) : kind;
+        return kind == Kind.PROCESS_STARTED;
     }
 }

@@ -3,7 +3,12 @@ package io.stackctl.cluster.reason;
 /** Why a task ended or cannot proceed, as its agent reports it. */
 public sealed interface TaskError {
     /** A volume has disappeared from the node, or was replaced. */
-    record MissingVolume(String detail) implements TaskError {}
+    record MissingVolume(Advice advice) implements TaskError {
+        @Override
+        public String detail() {
+            return advice.text();
+        }
+    }
 
     /** The container keeps running although the agent tries to stop it. */
     record CannotStop(String detail) implements TaskError {}
@@ -23,49 +28,40 @@ public sealed interface TaskError {
     /** An error that no decision depends on, such as one from the engine. */
     record Other(String detail) implements TaskError {}
 
-    /** Only the text is known, because it comes from an earlier format, daemon or constructor. */
-    record Untyped(String detail) implements TaskError {}
-
     /** The free-form end of {@link #text}, which may be empty. */
     String detail();
 
-    /** Returns this error, or for an untyped one, the error that its text describes. */
-    default TaskError decoded() {
-        return this instanceof Untyped(var text) ? LegacyTaskText.error(text) : this;
-    }
-
-    /** The text for users, in Docker's wording where it has one. Older daemons and clients receive only this. */
+    /** The text for users, in Docker's wording where it has one.  */
     default String text() {
         return switch (this) {
-            case MissingVolume _ -> new WaitReason.Volume(detail()).text();
+            case MissingVolume(var advice) -> new WaitReason.Volume(advice).text();
             case CannotStop _ -> "cannot stop its container: " + detail();
             case Unhealthy _ -> join("unhealthy", detail());
             case StoppedUnhealthy(int code, var _) -> join(exit(code) + ": dockerexec: unhealthy container", detail());
             case Exited(int code, var _) -> join(exit(code), detail());
             case Stopped _ -> "stopped by " + detail();
-            case Other _, Untyped _ -> detail();
+            case Other _ -> detail();
         };
     }
 
     /** A shorter text, such as {@code exit 137: unhealthy}. */
     default String summary() {
-        return switch (decoded()) {
+        return switch (this) {
             case StoppedUnhealthy(int code, var _) -> "exit " + code + ": unhealthy";
             case Exited(int code, var detail) -> join("exit " + code, detail);
-            case MissingVolume _, CannotStop _, Unhealthy _, Stopped _, Other _, Untyped _ -> text();
+            case MissingVolume _, CannotStop _, Unhealthy _, Stopped _, Other _ -> text();
         };
     }
 
     default TaskError withDetail(String detail) {
         return switch (this) {
-            case MissingVolume _ -> new MissingVolume(detail);
+            case MissingVolume(var advice) -> new MissingVolume(advice.truncatedTo(detail));
             case CannotStop _ -> new CannotStop(detail);
             case Unhealthy _ -> new Unhealthy(detail);
             case StoppedUnhealthy(int code, var _) -> new StoppedUnhealthy(code, detail);
             case Exited(int code, var _) -> new Exited(code, detail);
             case Stopped _ -> new Stopped(detail);
             case Other _ -> new Other(detail);
-            case Untyped _ -> new Untyped(detail);
         };
     }
 
@@ -76,7 +72,7 @@ public sealed interface TaskError {
 
     /** Removes the output of a health check or lifecycle hook, which may contain secrets, from a message that quotes a task's error. */
     static String redactProbeOutput(String message) {
-        return LegacyTaskText.withoutProbeOutput(LegacyTaskText.withoutHookOutput(message));
+        return ProbeOutput.withoutProbeOutput(ProbeOutput.withoutHookOutput(message));
     }
 
     private static String join(String start, String detail) {

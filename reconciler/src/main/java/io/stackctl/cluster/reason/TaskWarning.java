@@ -5,13 +5,12 @@ import java.util.Optional;
 /**
  * A problem that does not prevent a task from running.
  *
- * @param storedWriter present exactly for {@link Kind#FOREIGN_WRITER}; {@link ForeignWriter#of} also reads untyped warnings
+ * @param storedWriter present exactly for {@link Kind#FOREIGN_WRITER}
  */
 public record TaskWarning(Kind kind, String text, Optional<ForeignWriter> storedWriter) {
     /** What the warning means for decisions. */
     public enum Kind {
-        /** Only the text is known. */
-        UNTYPED,
+
         /** The container was created before nodes mounted the cluster's Docker socket. */
         OUTDATED_SOCKET,
         OTHER,
@@ -40,21 +39,7 @@ public record TaskWarning(Kind kind, String text, Optional<ForeignWriter> stored
         return new TaskWarning(Kind.OTHER, text);
     }
 
-    public static TaskWarning untyped(String text) {
-        return new TaskWarning(Kind.UNTYPED, text);
-    }
-
-    /** Returns a copy in which the kind and the writer of an untyped warning are those that its text describes. */
-    public TaskWarning decoded() {
-        return new TaskWarning(decodedKind(), text, ForeignWriter.of(this));
-    }
-
     public TaskWarning withText(String other) {
         return new TaskWarning(kind, other, storedWriter);
-    }
-
-    /** The kind, which for an untyped warning is the one that its text describes. */
-    public Kind decodedKind() {
-        return kind == Kind.UNTYPED ? LegacyTaskText.warningKind(text) : kind;
     }
 }

@@ -15,15 +15,15 @@ public sealed interface WaitReason {
     record Network(String explanation) implements WaitReason {}
 
     /** The data of a node-local volume is not available on a node that can run the task. */
-    record Volume(String explanation, boolean inProgress) implements WaitReason {
+    record Volume(Advice advice, boolean inProgress) implements WaitReason {
         /** For a wait that no transfer is about to end. */
-        public Volume(String explanation) {
-            this(explanation, false);
+        public Volume(Advice advice) {
+            this(advice, false);
         }
     }
 
     /** A node-local volume is being restored from a backup. */
-    record Restore(String volume, String explanation) implements WaitReason {}
+    record Restore(String volume, Advice advice) implements WaitReason {}
 
     /** A {@code depends_on} condition is not met. {@code service} is the name in the compose file. */
     record Dependency(String service, Condition condition) implements WaitReason {}
@@ -40,22 +40,17 @@ public sealed interface WaitReason {
     /** The task's node went down during a rollout, and the task cannot move to another. */
     record NodeDown() implements WaitReason {}
 
-    /** Only the text is known, because it comes from an earlier format, daemon or constructor. */
-    record Untyped(String sentence) implements WaitReason {}
+    /** A stored sentence of an early release that matches no known reason. No decision depends on it. */
+    record Other(String sentence) implements WaitReason {}
 
-    /** Returns this reason, or for an untyped one, the reason that its text describes if it is recognized. */
-    default WaitReason decoded() {
-        return this instanceof Untyped(var sentence) ? LegacyTaskText.waitReason(sentence) : this;
-    }
-
-    /** The text for users, which is also all that older daemons and clients receive. */
+    /** The text for users. */
     default String text() {
         return switch (this) {
             case RestartDelay _ -> "waiting for the restart delay";
             case Unschedulable(var explanation) -> explanation;
             case Network(var explanation) -> explanation;
-            case Volume(var explanation, var _) -> "waiting for its data: " + explanation;
-            case Restore(var _, var explanation) -> new Volume(explanation).text();
+            case Volume(var advice, var _) -> "waiting for its data: " + advice.text();
+            case Restore(var _, var advice) -> new Volume(advice).text();
             case Dependency(var service, var condition) -> "depends_on " + service + ": " + composeName(condition);
             case Storage(var storage, var writer) ->
                 "waiting for exclusive use of " + storage + ", which service " + writer + " writes";
@@ -63,7 +58,7 @@ public sealed interface WaitReason {
                 "waiting to join the namespaces of " + service + ", which needs one running task on this node";
             case LeaseHolder holder -> describe(holder);
             case NodeDown _ -> "waiting for its node to return";
-            case Untyped(var sentence) -> sentence;
+            case Other(var sentence) -> sentence;
         };
     }
 

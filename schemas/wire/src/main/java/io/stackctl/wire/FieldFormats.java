@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 
 /**
  * Finds and removes fields that were added in later Raft log formats, which the proto files mark with {@code (since)}.
@@ -67,24 +68,33 @@ public final class FieldFormats {
     }
 
     /** Returns the message without the fields that readers of {@code format} do not know. */
-    @SuppressWarnings("unchecked") // A message's builder builds a message of the same type.
     public static <M extends Message> M withoutNewerFields(M message, int format) {
+        return strip(message, format, _ -> true);
+    }
+
+    /** Removes only the newer fields that refine a sentence. Removing any other field would lose data. */
+    public static <M extends Message> M withoutNewerRefinements(M message, int format) {
+        return strip(message, format, field -> field.getOptions().getExtension(FieldFormatOptions.refinesText));
+    }
+
+    @SuppressWarnings("unchecked") // A message's builder builds a message of the same type.
+    private static <M extends Message> M strip(M message, int format, Predicate<FieldDescriptor> removable) {
         if (find(message, format, "").isEmpty()) {
             return message;
         }
         Message.Builder builder = message.toBuilder();
         for (var entry : message.getAllFields().entrySet()) {
             var field = entry.getKey();
-            if (since(field) > format) {
+            if (since(field) > format && removable.test(field)) {
                 builder.clearField(field);
             } else if (field.getJavaType() == FieldDescriptor.JavaType.MESSAGE
                     && newest(field.getMessageType()) > format) {
                 if (field.isRepeated()) {
                     builder.clearField(field);
                     children(field, entry.getValue())
-                            .forEach(child -> builder.addRepeatedField(field, withoutNewerFields(child, format)));
+                            .forEach(child -> builder.addRepeatedField(field, strip(child, format, removable)));
                 } else {
-                    builder.setField(field, withoutNewerFields((Message) entry.getValue(), format));
+                    builder.setField(field, strip((Message) entry.getValue(), format, removable));
                 }
             }
         }

@@ -7,7 +7,7 @@ import io.stackctl.cluster.NetworkId;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeCondition;
 import io.stackctl.cluster.NodeId;
-import io.stackctl.cluster.reason.LegacyText;
+import io.stackctl.cluster.reason.Advice;
 import io.stackctl.cluster.reason.SyncState;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.wire.proto.AttachedContainerMessage;
@@ -52,9 +52,7 @@ public final class NodeCodec {
                 .setUpdatedAt(Scalars.toMessage(node.updatedAt()));
         node.transit().ifPresent(address -> message.setTransit(address.bits()));
         node.conditions()
-                .forEach(condition -> message.addConditions(NodeConditionMessage.newBuilder()
-                        .setKind(CONDITION.toMessage(condition.kind()))
-                        .setMessage(condition.message())
+                .forEach(condition -> message.addConditions(toMessage(condition.kind(), condition.advice())
                         .setBeganAt(Scalars.toMessage(condition.since()))));
         return message.build();
     }
@@ -95,7 +93,7 @@ public final class NodeCodec {
                         message.getConditionsList(),
                         condition -> new NodeCondition(
                                 CONDITION.fromMessage(condition.getKind()),
-                                condition.getMessage(),
+                                advice(condition),
                                 Scalars.fromMessage(condition.getBeganAt()))));
     }
 
@@ -228,5 +226,18 @@ public final class NodeCodec {
                 Pairs.fromMessages(message.getLabelsList()),
                 message.getPluginsList(),
                 message.getSharedVolumesList());
+    }
+
+    static NodeConditionMessage.Builder toMessage(NodeCondition.Kind kind, Advice advice) {
+        var message = NodeConditionMessage.newBuilder()
+                .setKind(CONDITION.toMessage(kind))
+                .setMessage(advice.text());
+        AdviceCodec.NODE_CONDITION.problemLength(advice).ifPresent(message::setProblemLength);
+        return message;
+    }
+
+    static Advice advice(NodeConditionMessage message) {
+        return AdviceCodec.NODE_CONDITION.read(
+                message.getMessage(), message.hasProblemLength(), message.getProblemLength());
     }
 }

@@ -1,6 +1,7 @@
 package io.stackctl.wire;
 
 import io.stackctl.cluster.reason.RolloutCause;
+import io.stackctl.cluster.reason.TaskError;
 import io.stackctl.wire.proto.RolloutCauseMessage;
 
 /** Converts the causes of rollout states to and from messages. */
@@ -19,7 +20,10 @@ final class RolloutCauseCodec {
                         .setTask(task);
             case RolloutCause.TasksNotStarted(int count, var error) -> {
                 var part = message.getTasksNotStartedBuilder().setCount(count);
-                error.ifPresent(part::setError);
+                error.map(TaskError::text).ifPresent(part::setError);
+                error.filter(found -> !found.equals(LegacyTaskText.error(found.text())))
+                        .map(TaskReasonCodec::toMessage)
+                        .ifPresent(part::setTypedError);
             }
             case RolloutCause.DependencyFailed(var description) -> message.setDependencyFailed(description);
             case RolloutCause.OtherServiceFailed() -> message.setOtherServiceFailed(true);
@@ -57,7 +61,11 @@ final class RolloutCauseCodec {
             case TASKS_NOT_STARTED -> {
                 var part = message.getTasksNotStarted();
                 yield new RolloutCause.TasksNotStarted(
-                        part.getCount(), Decoding.when(part.hasError(), part.getError()));
+                        part.getCount(),
+                        Decoding.when(
+                                part.hasError(),
+                                part.getError(),
+                                text -> TaskReasonCodec.readError(text, part.getTypedError())));
             }
             case ROLLBACK_REFUSED -> {
                 var part = message.getRollbackRefused();

@@ -8,7 +8,6 @@ import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.SpecVersion;
 import io.stackctl.cluster.StackId;
 import io.stackctl.cluster.StopCause;
-import io.stackctl.cluster.reason.LegacyText;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.wire.proto.DueMessage;
 import io.stackctl.wire.proto.PausedMessage;

@@ -9,11 +9,11 @@ import io.stackctl.cluster.SourceRepository;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackId;
 import io.stackctl.cluster.StackRevision;
-import io.stackctl.cluster.reason.LegacyText;
 import io.stackctl.cluster.reason.RevisionOrigin;
 import io.stackctl.view.StackPhase;
 import io.stackctl.wire.proto.AcceptanceMessage;
 import io.stackctl.wire.proto.RevisionOriginMessage;
+import io.stackctl.wire.proto.RollbackFactsMessage;
 import io.stackctl.wire.proto.SourceRepositoryMessage;
 import io.stackctl.wire.proto.StackMessage;
 import io.stackctl.wire.proto.StackOnFailureMessage;
@@ -108,7 +108,7 @@ public final class StackCodec {
                 .setMessage(revision.message())
                 .setCaller(revision.caller())
                 .addAllInputs(InputCodec.toMessages(revision.inputs()))
-                .setOrigin(originToMessage(revision.origin()))
+                .setOrigin(originToMessage(revision.origin(), revision.message()))
                 .setResult(RESULT.toMessage(revision.result()));
         revision.gitRevision().ifPresent(message::setGitRevision);
         revision.restores().ifPresent(message::setRestores);
@@ -147,12 +147,13 @@ public final class StackCodec {
                 message.getCaller(),
                 Decoding.when(message.hasDeadline(), message.getDeadline(), Scalars::fromMessage),
                 message.hasOrigin()
-                        ? origin(message.getOrigin())
+                        ? origin(message.getOrigin(), message.getMessage())
                         : LegacyText.revisionOrigin(message.getNumber(), message.getMessage(), message.hasRestores()),
                 InputCodec.read(message.getInputsList()));
     }
 
-    public static RevisionOriginMessage originToMessage(RevisionOrigin origin) {
+    /** {@code text} is the revision's message. */
+    public static RevisionOriginMessage originToMessage(RevisionOrigin origin, String text) {
         var kind = switch (origin) {
             case RevisionOrigin.Requested _ -> RevisionOriginMessage.Kind.REQUESTED;
             case RevisionOrigin.PartialDeploy _ -> RevisionOriginMessage.Kind.PARTIAL_DEPLOY;
@@ -164,30 +165,54 @@ public final class StackCodec {
         var message = RevisionOriginMessage.newBuilder().setKind(kind).addAllSkippedServices(origin.skippedServices());
         origin.failedTask().ifPresent(message::setFailedTask);
         origin.taskFailure().ifPresent(message::setTaskFailure);
+        origin.rollback()
+                .filter(facts ->
+                        !facts.equals(LegacyText.rollback(text).withTask(facts.failedTask(), facts.taskFailure())))
+                .map(StackCodec::toMessage)
+                .ifPresent(message::setRollback);
         return message.build();
     }
 
-    private static RevisionOrigin origin(RevisionOriginMessage message) throws DecodeException {
+    private static RevisionOrigin origin(RevisionOriginMessage message, String text) throws DecodeException {
         return switch (message.getKind()) {
             case REQUESTED -> new RevisionOrigin.Requested();
             case PARTIAL_DEPLOY -> new RevisionOrigin.PartialDeploy(message.getSkippedServicesList());
             case IMPORTED -> new RevisionOrigin.Imported();
             case DOCKER_API -> new RevisionOrigin.DockerApi();
             case MANUAL_CHANGE -> new RevisionOrigin.ManualChange();
-            case AUTOMATIC_ROLLBACK ->
-                new RevisionOrigin.AutomaticRollback(
-                        Decoding.when(message.hasFailedTask(), message.getFailedTask()),
-                        Decoding.when(message.hasTaskFailure(), message.getTaskFailure()));
+            case AUTOMATIC_ROLLBACK -> rollback(message, text);
             case UNSPECIFIED, UNRECOGNIZED ->
                 throw DecodeException.fromNewerVersion("a revision origin of an unknown kind");
         };
     }
 
-    /** The ID of the task whose failure caused the stack's automatic rollback. */
-    public static Optional<String> failedTask(StackStatusMessage status) throws DecodeException {
-        return status.hasOrigin()
-                ? origin(status.getOrigin()).failedTask()
-                : LegacyText.failedTask(status.getWhyBack());
+    /** The facts of the rollback that the status reports, if any. */
+    public static Optional<RevisionOrigin.AutomaticRollback> rollback(StackStatusMessage status)
+            throws DecodeException {
+        return Decoding.when(status.hasWhyBack(), status.getWhyBack(), text -> rollback(status.getOrigin(), text));
+    }
+
+    private static RollbackFactsMessage toMessage(RevisionOrigin.AutomaticRollback rollback) {
+        var message = RollbackFactsMessage.newBuilder().setNotes(rollback.notes());
+        rollback.service().ifPresent(message::setService);
+        rollback.cause().map(RolloutCauseCodec::toMessage).ifPresent(message::setCause);
+        return message.build();
+    }
+
+    private static RevisionOrigin.AutomaticRollback rollback(RevisionOriginMessage message, String text)
+            throws DecodeException {
+        Optional<String> task = Decoding.when(message.hasFailedTask(), message.getFailedTask());
+        Optional<String> failure = Decoding.when(message.hasTaskFailure(), message.getTaskFailure());
+        if (!message.hasRollback()) {
+            return LegacyText.rollback(text).withTask(task, failure);
+        }
+        RollbackFactsMessage facts = message.getRollback();
+        return new RevisionOrigin.AutomaticRollback(
+                task,
+                failure,
+                Decoding.when(facts.hasService(), facts.getService()),
+                Decoding.when(facts.hasCause(), facts.getCause(), RolloutCauseCodec::read),
+                facts.getNotes());
     }
 
     private static StackRestMessage toMessage(StackRevision.Rest rest) {

@@ -19,8 +19,6 @@ import java.util.List;
 /** Converts the task statuses that agents report to and from messages. */
 public final class StatusCodec {
     private static final EnumTable<Phase, PhaseMessage> PHASE = EnumTable.of(Phase.class, PhaseMessage.class, "PHASE_");
-    private static final EnumTable<TaskActivity.Kind, TaskActivityMessage> ACTIVITY =
-            EnumTable.of(TaskActivity.Kind.class, TaskActivityMessage.class, "TASK_ACTIVITY_");
 
     private StatusCodec() {}
 
@@ -36,16 +34,14 @@ public final class StatusCodec {
                 .setNoListeners(status.ports().none())
                 .addAllUdpPorts(status.ports().udp())
                 .setPassedCheck(status.health().passed())
-                .setActivity(ACTIVITY.toMessage(status.activity().kind()));
+                .setActivity(toMessage(status.activity().kind()));
         status.ports()
                 .bindings()
                 .forEach(binding -> message.addListenerBindingsBuilder()
                         .setPort(binding.port())
                         .setAddress(binding.address()));
         status.storedError().ifPresent(error -> TaskReasonCodec.write(error, message));
-        if (status.typedWarnings().stream().anyMatch(warning -> warning.kind() != TaskWarning.Kind.UNTYPED)) {
-            status.typedWarnings().forEach(warning -> message.addWarningKinds(toMessage(warning.kind())));
-        }
+        status.typedWarnings().forEach(warning -> message.addWarningKinds(toMessage(warning.kind())));
         for (int index = 0; index < status.typedWarnings().size(); index++) {
             if (status.typedWarnings().get(index).kind() == TaskWarning.Kind.IGNORED_FAILURE) {
                 message.addIgnoredFailures(index);
@@ -80,18 +76,36 @@ public final class StatusCodec {
 
     private static TaskWarningMessage toMessage(TaskWarning.Kind kind) {
         return switch (kind) {
-            case UNTYPED, FOREIGN_WRITER, IGNORED_FAILURE -> TaskWarningMessage.TASK_WARNING_UNTYPED;
+            case FOREIGN_WRITER, IGNORED_FAILURE -> TaskWarningMessage.TASK_WARNING_UNTYPED;
             case OUTDATED_SOCKET -> TaskWarningMessage.TASK_WARNING_OUTDATED_SOCKET;
             case OTHER -> TaskWarningMessage.TASK_WARNING_OTHER;
         };
     }
 
-    private static TaskWarning.Kind warningKind(TaskWarningMessage message) throws DecodeException {
-        return switch (message) {
-            case TASK_WARNING_UNTYPED -> TaskWarning.Kind.UNTYPED;
-            case TASK_WARNING_OUTDATED_SOCKET -> TaskWarning.Kind.OUTDATED_SOCKET;
-            case TASK_WARNING_OTHER -> TaskWarning.Kind.OTHER;
+    private static TaskWarning warning(TaskWarningMessage kind, String text) throws DecodeException {
+        return switch (kind) {
+            case TASK_WARNING_UNTYPED -> LegacyTaskText.warning(text);
+            case TASK_WARNING_OUTDATED_SOCKET -> new TaskWarning(TaskWarning.Kind.OUTDATED_SOCKET, text);
+            case TASK_WARNING_OTHER -> TaskWarning.other(text);
             case UNRECOGNIZED -> throw new DecodeException("unknown kind of task warning: upgrade this node");
+        };
+    }
+
+    private static TaskActivityMessage toMessage(TaskActivity.Kind kind) {
+        return switch (kind) {
+            case ROUTINE -> TaskActivityMessage.TASK_ACTIVITY_ROUTINE;
+            case WAITING -> TaskActivityMessage.TASK_ACTIVITY_WAITING;
+            case PROCESS_STARTED -> TaskActivityMessage.TASK_ACTIVITY_PROCESS_STARTED;
+        };
+    }
+
+    private static TaskActivity.Kind activityKind(StatusMessage message) throws DecodeException {
+        return switch (message.getActivity()) {
+            case TASK_ACTIVITY_UNTYPED -> LegacyTaskText.activityKind(message.getMessage());
+            case TASK_ACTIVITY_ROUTINE -> TaskActivity.Kind.ROUTINE;
+            case TASK_ACTIVITY_WAITING -> TaskActivity.Kind.WAITING;
+            case TASK_ACTIVITY_PROCESS_STARTED -> TaskActivity.Kind.PROCESS_STARTED;
+            case UNRECOGNIZED -> throw DecodeException.fromNewerVersion("a task activity of an unknown kind");
         };
     }
 
@@ -105,7 +119,7 @@ public final class StatusCodec {
         return new Status(
                 phase,
                 Scalars.fromMessage(message.getAt()),
-                new TaskActivity(ACTIVITY.fromMessage(message.getActivity()), message.getMessage()),
+                new TaskActivity(activityKind(message), message.getMessage()),
                 Decoding.when(message.hasError(), message, TaskReasonCodec::readError),
                 Decoding.when(message.hasExitCode(), message.getExitCode()),
                 Decoding.when(message.hasContainer(), message.getContainer()),
@@ -144,12 +158,14 @@ public final class StatusCodec {
     private static List<TaskWarning> warnings(StatusMessage message) throws DecodeException {
         var warnings = new ArrayList<TaskWarning>();
         for (int index = 0; index < message.getWarningsCount(); index++) {
-            TaskWarning.Kind kind = index < message.getWarningKindsCount()
-                    ? warningKind(message.getWarningKinds(index))
-                    : TaskWarning.Kind.UNTYPED;
-            boolean ignoredFailure = message.getIgnoredFailuresList().contains(index);
-            warnings.add(new TaskWarning(
-                    ignoredFailure ? TaskWarning.Kind.IGNORED_FAILURE : kind, message.getWarnings(index)));
+            TaskWarningMessage kind = index < message.getWarningKindsCount()
+                    ? message.getWarningKinds(index)
+                    : TaskWarningMessage.TASK_WARNING_UNTYPED;
+            String text = message.getWarnings(index);
+            warnings.add(
+                    message.getIgnoredFailuresList().contains(index)
+                            ? new TaskWarning(TaskWarning.Kind.IGNORED_FAILURE, text)
+                            : warning(kind, text));
         }
         for (ForeignWriterMessage writer : message.getForeignWritersList()) {
             int index = writer.getWarning();

@@ -1,5 +1,6 @@
 package io.stackctl.wire;
 
+import io.stackctl.cluster.reason.Advice;
 import io.stackctl.cluster.reason.TaskError;
 import io.stackctl.cluster.reason.WaitReason;
 import io.stackctl.wire.proto.StatusMessage;
@@ -15,17 +16,20 @@ final class TaskReasonCodec {
         task.setWaiting(reason.text());
         var message = WaitReasonMessage.newBuilder();
         switch (reason) {
-            case WaitReason.Untyped _ -> {
+            case WaitReason.Other _ -> {
                 return;
             }
             case WaitReason.RestartDelay _ -> message.setRestartDelay(true);
             case WaitReason.Unschedulable(var explanation) -> message.setUnschedulable(explanation);
             case WaitReason.Network(var explanation) -> message.setNetwork(explanation);
-            case WaitReason.Volume(var explanation, boolean inProgress) ->
-                message.setVolume(explanation).setVolumeInProgress(inProgress);
-            case WaitReason.Restore(var volume, var explanation) ->
-                message.setRestore(
-                        WaitReasonMessage.Restore.newBuilder().setVolume(volume).setExplanation(explanation));
+            case WaitReason.Volume(var advice, boolean inProgress) -> {
+                message.setVolume(advice.text()).setVolumeInProgress(inProgress);
+                AdviceCodec.VOLUME_WAIT.problemLength(advice).ifPresent(message::setProblemLength);
+            }
+            case WaitReason.Restore(var volume, var advice) -> {
+                message.getRestoreBuilder().setVolume(volume).setExplanation(advice.text());
+                AdviceCodec.VOLUME_WAIT.problemLength(advice).ifPresent(message::setProblemLength);
+            }
             case WaitReason.Dependency(var service, var condition) ->
                 message.setDependency(WaitReasonMessage.Dependency.newBuilder()
                         .setService(service)
@@ -48,14 +52,15 @@ final class TaskReasonCodec {
     static WaitReason readWaitReason(TaskMessage task) throws DecodeException {
         WaitReasonMessage message = task.getWaitReason();
         return switch (message.getReasonCase()) {
-            case REASON_NOT_SET -> new WaitReason.Untyped(task.getWaiting());
+            case REASON_NOT_SET -> LegacyTaskText.waitReason(task.getWaiting());
             case RESTART_DELAY -> new WaitReason.RestartDelay();
             case UNSCHEDULABLE -> new WaitReason.Unschedulable(message.getUnschedulable());
             case NETWORK -> new WaitReason.Network(message.getNetwork());
-            case VOLUME -> new WaitReason.Volume(message.getVolume(), message.getVolumeInProgress());
+            case VOLUME -> new WaitReason.Volume(advice(message.getVolume(), message), message.getVolumeInProgress());
             case RESTORE ->
                 new WaitReason.Restore(
-                        message.getRestore().getVolume(), message.getRestore().getExplanation());
+                        message.getRestore().getVolume(),
+                        advice(message.getRestore().getExplanation(), message));
             case DEPENDENCY ->
                 new WaitReason.Dependency(
                         message.getDependency().getService(),
@@ -73,15 +78,22 @@ final class TaskReasonCodec {
         };
     }
 
+    private static Advice advice(String text, WaitReasonMessage message) {
+        return AdviceCodec.VOLUME_WAIT.read(text, message.hasProblemLength(), message.getProblemLength());
+    }
+
     static void write(TaskError error, StatusMessage.Builder status) {
-        String text = error.text();
-        status.setError(text);
+        status.setError(error.text()).setTypedError(toMessage(error));
+    }
+
+    /** The type that accompanies the error's text. */
+    static TaskErrorMessage toMessage(TaskError error) {
         var message = TaskErrorMessage.newBuilder();
         switch (error) {
-            case TaskError.Untyped _ -> {
-                return;
+            case TaskError.MissingVolume(var advice) -> {
+                message.setMissingVolume(true);
+                AdviceCodec.VOLUME_WAIT.problemLength(advice).ifPresent(message::setProblemLength);
             }
-            case TaskError.MissingVolume _ -> message.setMissingVolume(true);
             case TaskError.CannotStop _ -> message.setCannotStop(true);
             case TaskError.Unhealthy _ -> message.setUnhealthy(true);
             case TaskError.StoppedUnhealthy stopped -> message.setStoppedUnhealthy(stopped.exitCode());
@@ -89,21 +101,25 @@ final class TaskReasonCodec {
             case TaskError.Stopped _ -> message.setStopped(true);
             case TaskError.Other _ -> message.setOther(true);
         }
-        status.setTypedError(
-                message.setDetailOffset(text.length() - error.detail().length()));
+        return message.setDetailOffset(error.text().length() - error.detail().length())
+                .build();
     }
 
     static TaskError readError(StatusMessage status) throws DecodeException {
-        TaskErrorMessage message = status.getTypedError();
-        String text = status.getError();
+        return readError(status.getError(), status.getTypedError());
+    }
+
+    static TaskError readError(String text, TaskErrorMessage message) throws DecodeException {
         int offset = message.getDetailOffset();
         if (offset < 0 || offset > text.length()) {
             throw new DecodeException("the detail of a task's error starts outside its text");
         }
         String detail = text.substring(offset);
         return switch (message.getKindCase()) {
-            case KIND_NOT_SET -> new TaskError.Untyped(text);
-            case MISSING_VOLUME -> new TaskError.MissingVolume(detail);
+            case KIND_NOT_SET -> LegacyTaskText.error(text);
+            case MISSING_VOLUME ->
+                new TaskError.MissingVolume(
+                        AdviceCodec.VOLUME_WAIT.read(detail, message.hasProblemLength(), message.getProblemLength()));
             case CANNOT_STOP -> new TaskError.CannotStop(detail);
             case UNHEALTHY -> new TaskError.Unhealthy(detail);
             case STOPPED_UNHEALTHY -> new TaskError.StoppedUnhealthy(message.getStoppedUnhealthy(), detail);

@@ -9,6 +9,7 @@ import com.google.protobuf.Message;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.Network;
 import io.stackctl.cluster.Node;
+import io.stackctl.cluster.NodeCondition;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.RequestId;
 import io.stackctl.cluster.Revision;
@@ -17,7 +18,11 @@ import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.Status;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.Transaction;
+import io.stackctl.cluster.reason.Advice;
+import io.stackctl.cluster.reason.TaskActivity;
+import io.stackctl.cluster.reason.TaskError;
 import io.stackctl.cluster.reason.TaskWarning;
+import io.stackctl.cluster.reason.WaitReason;
 import io.stackctl.fixtures.RandomRecords;
 import io.stackctl.spec.StackSpec;
 import io.stackctl.wire.proto.Cluster;
@@ -26,6 +31,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
@@ -96,7 +102,7 @@ class CodecRoundTripTest {
     }
 
     @Test
-    void everyFieldOfTheProtoFilesIsWritten() {
+    void everyFieldOfTheProtoFilesIsWritten() throws DecodeException {
         var written = new TreeSet<String>();
         for (int seed = 0; seed < 300; seed++) {
             var records = RandomRecords.full(new Random(seed));
@@ -118,6 +124,18 @@ class CodecRoundTripTest {
                 StatusCodec.toMessage(Status.of(Phase.FAILED, Instant.EPOCH, "failed")
                         .withTypedWarnings(List.of(TaskWarning.IGNORED_FAILURE))),
                 written);
+        // The length of a problem is written only if the text would be split elsewhere.
+        var advice = Advice.of("a; b");
+        var records = RandomRecords.full(new Random(1));
+        Node node = records.next(Node.class)
+                .withConditions(
+                        List.of(new NodeCondition(NodeCondition.Kind.DNS, advice, Instant.EPOCH)), Instant.EPOCH);
+        Task task = records.next(Task.class).withWaitReason(new WaitReason.Volume(advice));
+        task = task.reporting(task.status()
+                .judgedAs(Phase.PREPARING, TaskActivity.routine(""), Optional.of(new TaskError.MissingVolume(advice))));
+        collect(NodeCodec.toMessage(node), written);
+        collect(TaskCodec.toMessage(task), written);
+        assertThat(TaskCodec.fromMessage(TaskCodec.toMessage(task))).isEqualTo(task);
         var declared = new TreeSet<String>();
         Stream.concat(
                         Spec.getDescriptor().getMessageTypes().stream(),

@@ -42,7 +42,9 @@ class LegacyReasonsTest {
                 arguments("update rolled back" + DUE_TO, rolledBack),
                 arguments("rollback paused" + DUE_TO, new RolloutCause.TaskFailed(Action.PAUSE_ROLLBACK, "t1")),
                 arguments("1 task failed to start", new RolloutCause.TasksNotStarted(1, Optional.empty())),
-                arguments("2 tasks failed to start: a\nb", new RolloutCause.TasksNotStarted(2, Optional.of("a\nb"))),
+                arguments(
+                        "2 tasks failed to start: a\nb",
+                        new RolloutCause.TasksNotStarted(2, Optional.of(new TaskError.Other("a\nb")))),
                 arguments("held back by db", new RolloutCause.DependencyFailed("db")),
                 arguments(
                         "update paused because another service of the release failed",
@@ -92,11 +94,16 @@ class LegacyReasonsTest {
                 arguments(
                         "revision 2 failed: service web: update rolled back" + DUE_TO + "; rolled back to revision 1",
                         true,
-                        new RevisionOrigin.AutomaticRollback(Optional.of("t1"))),
+                        new RevisionOrigin.AutomaticRollback(
+                                Optional.of("t1"),
+                                Optional.empty(),
+                                Optional.of("web"),
+                                Optional.of(new RolloutCause.TaskFailed(Action.ROLL_BACK_UPDATE, "t1")),
+                                "")),
                 arguments(
                         "revision 2 failed: service job was removed; revision 1 was left unchanged",
                         true,
-                        new RevisionOrigin.AutomaticRollback(Optional.empty())),
+                        RevisionOrigin.AutomaticRollback.unexplained("service job was removed")),
                 arguments("revision 2 failed QA", false, new RevisionOrigin.Requested()),
                 arguments("bad release", true, new RevisionOrigin.Requested()),
                 arguments("service update shop_web during revision 2", false, new RevisionOrigin.ManualChange()),
@@ -111,7 +118,7 @@ class LegacyReasonsTest {
         var stored = StackCodec.toMessage(records.next(StackRevision.class)).toBuilder()
                 .setNumber(3)
                 .setMessage(message)
-                .setOrigin(StackCodec.originToMessage(new RevisionOrigin.Requested()));
+                .setOrigin(StackCodec.originToMessage(new RevisionOrigin.Requested(), message));
         if (!restores) {
             stored.clearRestores();
         }
@@ -141,7 +148,7 @@ class LegacyReasonsTest {
         assertThat(task.waitReason()).contains(reason);
         assertThat(task.status().typedError()).contains(new TaskError.Unhealthy("503"));
         assertThat(task.status().activity().isProcessStarted()).isTrue();
-        assertThat(ForeignWriter.of(task.status().typedWarnings().getFirst())).contains(writer);
+        assertThat(task.status().typedWarnings().getFirst().storedWriter()).contains(writer);
     }
 
     /** Clears the fields with the name at any depth, except within lists. */

@@ -55,7 +55,7 @@ public final class ResponseMessages {
                 nodes(message.getNodesList()),
                 Nanos.instant(message.getAt()),
                 message.hasWhyBack() ? Optional.of(message.getWhyBack()) : Optional.empty(),
-                StackCodec.failedTask(message));
+                StackCodec.rollback(message));
     }
 
     static List<ServiceState> services(List<ServiceStateMessage> messages) throws DecodeException {

@@ -130,7 +130,7 @@ public final class TaskRows {
         for (NamedTask entry : rows.tasks(filters)) {
             if (entry.task().shouldRun()) {
                 for (TaskWarning warning : rows.warnings(entry)) {
-                    var key = warning.decoded().withText(Cells.oneLine(warning.text()));
+                    var key = warning.withText(Cells.oneLine(warning.text()));
                     names.computeIfAbsent(key, _ -> new ArrayList<>()).add(entry.name());
                 }
             }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeCondition;
 import io.stackctl.cluster.NodeCondition.Kind;
+import io.stackctl.cluster.reason.Advice;
 import io.stackctl.fixtures.NodeBuilder;
 import io.stackctl.inspect.NodeDetails;
 import io.stackctl.template.GoTemplate;
@@ -41,8 +42,8 @@ class NodeConditionsTest {
     @Test
     void theWarningsOfALargeClusterAreCutOff() {
         var nodes = IntStream.range(0, 500)
-                .mapToObj(n ->
-                        node("w" + n).withConditions(List.of(new NodeCondition(Kind.DNS, "server " + n, SINCE)), SINCE))
+                .mapToObj(n -> node("w" + n)
+                        .withConditions(List.of(new NodeCondition(Kind.DNS, Advice.of("server " + n), SINCE)), SINCE))
                 .toList();
 
         assertThat(NodeConditions.warnings(nodes))
@@ -62,7 +63,7 @@ class NodeConditionsTest {
 
     private static Node node(String name, Kind... kinds) {
         var conditions = Arrays.stream(kinds)
-                .map(kind -> new NodeCondition(kind, "first\nsecond", SINCE))
+                .map(kind -> new NodeCondition(kind, Advice.of("first\nsecond"), SINCE))
                 .toList();
         return NodeBuilder.node(name, 1, SINCE).withConditions(conditions, SINCE);
     }

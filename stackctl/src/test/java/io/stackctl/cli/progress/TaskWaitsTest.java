@@ -7,8 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Task;
+import io.stackctl.cluster.reason.TaskActivity;
 import io.stackctl.report.ServiceState;
 import io.stackctl.report.TaskDescriptions;
+import io.stackctl.wire.LegacyTaskText;
 import org.junit.jupiter.api.Test;
 
 /** The reason that progress output, {@code ps} and the dashboard show for a task that is not running yet. */
@@ -20,7 +22,14 @@ class TaskWaitsTest {
     private static String reason(int seconds, Phase phase, String message) {
         var service = service("web").task(task(1, phase)).build();
         var task = service.tasks().getFirst();
-        return after(seconds, task.reporting(task.status().moved(phase, task.createdAt(), message)), service);
+        return after(
+                seconds,
+                task.reporting(task.status()
+                        .withPhase(
+                                phase,
+                                task.createdAt(),
+                                new TaskActivity(LegacyTaskText.activityKind(message), message))),
+                service);
     }
 
     @Test

@@ -17,6 +17,7 @@ import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Revision;
+import io.stackctl.cluster.reason.RevisionOrigin;
 import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.report.Expectation;
 import io.stackctl.report.Fault;
@@ -51,8 +52,9 @@ class VerdictTest {
     private static final ServiceState FAILED_ONCE = oneShot(task(1, io.stackctl.cluster.Phase.FAILED)
             .desired(Desired.SHUTDOWN)
             .failed("task: non-zero exit (3)", 3, Duration.ofMillis(2300)));
-    private static final Fault UNDONE =
-            new Fault.RevisionUndone("revision 43 failed: service new: exit 1", Optional.empty());
+    private static final Fault UNDONE = new Fault.RevisionUndone(
+            "revision 43 failed: service new: exit 1",
+            RevisionOrigin.AutomaticRollback.unexplained("revision 43 failed: service new: exit 1"));
 
     record Case(String name, StackStatus status, Verdict verdict) {
         @Override

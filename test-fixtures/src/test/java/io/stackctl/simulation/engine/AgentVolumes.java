@@ -3,6 +3,7 @@ package io.stackctl.simulation.engine;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
+import io.stackctl.cluster.reason.Advice;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.volume.VolumeAdoption;
 import io.stackctl.volume.VolumeCondition;
@@ -24,11 +25,11 @@ public final class AgentVolumes {
         return lost.isEmpty()
                 ? Optional.empty()
                 : VolumeNames.nonDisposable(spec, slot).stream()
-                        .flatMap(name ->
-                                lost
-                                        .getOrDefault(name, VolumeCondition.INTACT)
-                                        .blockingReason(name, node.value())
-                                        .stream())
+                        .flatMap(name -> lost
+                                .getOrDefault(name, VolumeCondition.INTACT)
+                                .blockingReason(name, node.value())
+                                .map(Advice::text)
+                                .stream())
                         .findFirst()
                         .map(why -> Task.VOLUME_WAIT + why);
     }

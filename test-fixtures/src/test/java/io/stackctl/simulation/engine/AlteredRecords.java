@@ -78,7 +78,7 @@ public final class AlteredRecords {
                 notBefore,
                 attempts,
                 task.addresses(),
-                task.waiting());
+                task.waitReason());
     }
 
     static Task twin(Task task, TaskId id) {

@@ -22,6 +22,7 @@ import io.stackctl.reconcile.StageTrace;
 import io.stackctl.reconcile.Tick;
 import io.stackctl.rollout.PortReadiness;
 import io.stackctl.simulation.invariant.Violation;
+import io.stackctl.wire.LegacyTaskText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -92,12 +93,16 @@ public final class Leader {
     }
 
     public void report(NodeId node, TaskKey task, Phase phase, String message, Optional<String> error) {
-        receive(new Report(node, task, phase, TaskActivity.untyped(message), ListeningPorts.UNKNOWN, error));
+        receive(new Report(node, task, phase, activity(message), ListeningPorts.UNKNOWN, error));
     }
 
     void report(NodeId node, TaskKey task, Phase phase, ListeningPorts ports, Optional<String> error) {
-        var activity = TaskActivity.untyped(phase.name().toLowerCase(Locale.ROOT));
+        var activity = activity(phase.name().toLowerCase(Locale.ROOT));
         receive(new Report(node, task, phase, activity, ports, error));
+    }
+
+    private static TaskActivity activity(String message) {
+        return new TaskActivity(LegacyTaskText.activityKind(message), message);
     }
 
     private void receive(Report report) {
@@ -237,12 +242,15 @@ public final class Leader {
         var status = new Status(
                         report.phase(),
                         world.now,
-                        report.activity().text(),
-                        report.error(),
+                        report.activity(),
+                        report.error().map(LegacyTaskText::error),
                         Optional.empty(),
                         Optional.empty(),
                         Optional.empty(),
-                        List.of())
+                        List.of(),
+                        false,
+                        List.of(),
+                        new TreeMap<>())
                 .withPhase(report.phase(), world.now, report.activity())
                 .withPorts(report.ports());
         return draft.tasks()

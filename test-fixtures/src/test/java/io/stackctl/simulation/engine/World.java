@@ -13,6 +13,7 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.Transaction;
+import io.stackctl.cluster.reason.Advice;
 import io.stackctl.node.store.LogFormat;
 import io.stackctl.report.StackStatus;
 import io.stackctl.simulation.invariant.Invariant;
@@ -193,7 +194,7 @@ public final class World {
     /** The node's agent reports exactly these conditions. */
     public void setConditions(NodeId id, NodeCondition.Kind... kinds) {
         var conditions = Arrays.stream(kinds)
-                .map(kind -> new NodeCondition(kind, "simulated", now))
+                .map(kind -> new NodeCondition(kind, Advice.of("simulated"), now))
                 .toList();
         leader.withPendingRequests()
                 .nodes()

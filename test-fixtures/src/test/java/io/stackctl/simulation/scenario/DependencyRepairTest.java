@@ -11,7 +11,6 @@ import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.StackRevision.OnFailure;
 import io.stackctl.cluster.Task;
-import io.stackctl.cluster.reason.RollbackMessage;
 import io.stackctl.plan.ServiceOperations.Operation;
 import io.stackctl.release.Release;
 import io.stackctl.release.ReleaseState;
@@ -119,7 +118,7 @@ class DependencyRepairTest {
 
         assertThat(steps.outcome()).isInstanceOf(Verdict.RolledBack.class);
         assertRepairIsKept();
-        assertThat(RollbackMessage.decode(revision().message()).notes())
+        assertThat(revision().origin().rollback().orElseThrow().notes())
                 .isEqualTo("service a_db keeps its update from revision 3, because it was failing before");
     }
 

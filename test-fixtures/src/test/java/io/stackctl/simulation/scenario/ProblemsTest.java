@@ -13,6 +13,7 @@ import io.stackctl.cluster.Status;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.Webhook;
 import io.stackctl.cluster.reason.RolloutCause;
+import io.stackctl.cluster.reason.TaskActivity;
 import io.stackctl.cluster.reason.TaskError;
 import io.stackctl.fixtures.SpecBuilder;
 import io.stackctl.plan.PlanContext;
@@ -34,6 +35,7 @@ import io.stackctl.spec.ServiceSpec;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** Checks which notifications a webhook gets while the simulated cluster fails and recovers. */
@@ -157,7 +159,7 @@ class ProblemsTest {
     /** The problem messages if the only service's rollout ends with a task that has this error. */
     private List<String> problemsAfter(TaskError error) {
         Service service = world.state.services().values().findFirst().orElseThrow();
-        var cause = new RolloutCause.TasksNotStarted(1, Optional.of(error.text()));
+        var cause = new RolloutCause.TasksNotStarted(1, Optional.of(error));
         Change pause =
                 new Change.PutService(service.with(new Progress.Paused(Progress.Direction.FORWARD, cause, world.now)));
         return Problems.of(world.state.with(List.of(pause)), world.now).active().stream()
@@ -272,12 +274,15 @@ class ProblemsTest {
         var status = new Status(
                 Phase.RUNNING,
                 world.now,
-                "started",
-                Optional.of(new TaskError.Unhealthy("password=hunter2").text()),
+                TaskActivity.routine("started"),
+                Optional.of(new TaskError.Unhealthy("password=hunter2")),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.of(world.now),
-                List.of());
+                List.of(),
+                false,
+                List.of(),
+                new TreeMap<>());
         var state = world.state.with(new Change.PutTask(task.reporting(status)));
 
         assertThat(Problems.of(state, world.now.plusSeconds(60)).active())

@@ -24,6 +24,7 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.SpecVersion;
+import io.stackctl.cluster.reason.Advice;
 import io.stackctl.cluster.reason.WaitReason;
 import io.stackctl.fixtures.NodeBuilder;
 import io.stackctl.fixtures.SpecBuilder;
@@ -159,7 +160,8 @@ class RestoreTest {
         deployAndBackUp("db good:1 GLOBAL volume=data");
 
         assertThat(waitReasonInRecovery(backups.snapshots))
-                .isEqualTo(new WaitReason.Restore("a_data", "volume a_data is being restored from a backup"));
+                .isEqualTo(
+                        new WaitReason.Restore("a_data", Advice.of("volume a_data is being restored from a backup")));
         assertThat(waitReasonInRecovery(List.of())).isInstanceOf(WaitReason.Volume.class);
     }
 

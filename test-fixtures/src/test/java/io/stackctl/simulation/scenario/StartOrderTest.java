@@ -64,12 +64,13 @@ class StartOrderTest {
         run(Duration.ofSeconds(5));
         Task typed = tasks("web").getFirst();
         assertThat(typed.storedWaitReason()).contains(new WaitReason.Dependency("db", Condition.STARTED));
-        Task untyped = typed.waitingFor(typed.waiting());
+        Task opaque = typed.withoutWaitReason()
+                .withWaitReason(new WaitReason.Other(typed.waiting().orElseThrow()));
 
-        world.leader.request(new Change.PutTask(untyped));
+        world.leader.request(new Change.PutTask(opaque));
         run(Duration.ofSeconds(5));
 
-        assertThat(tasks("web")).containsExactly(untyped);
+        assertThat(tasks("web")).containsExactly(opaque);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.stackctl.node.agent.condition;
 
+import io.stackctl.cluster.reason.Advice;
 import io.stackctl.node.trust.TrustLimits;
 import java.io.IOException;
 import java.time.Duration;
@@ -36,7 +37,7 @@ public final class ClockCheck implements ConditionCheck {
     }
 
     @Override
-    public synchronized Optional<String> problem() throws IOException {
+    public synchronized Optional<Advice> problem() throws IOException {
         if (leaderTimesAtBoot.size() < ConditionLimits.CLOCK_SAMPLES) {
             throw new IOException("too few heartbeats from the leader");
         }
@@ -50,7 +51,8 @@ public final class ClockCheck implements ConditionCheck {
         var limit = skew.abs().compareTo(TrustLimits.MAX_CLOCK_SKEW) > 0
                 ? TrustLimits.MAX_CLOCK_SKEW.toMinutes() + " minutes"
                 : TrustLimits.CLOCK_SKEW_WARNING.toSeconds() + " s";
-        return Optional.of("its clock is more than " + limit + (skew.isPositive() ? " ahead of" : " behind")
-                + " the leader's; synchronize both hosts with a time service");
+        return Optional.of(Advice.of(
+                "its clock is more than " + limit + (skew.isPositive() ? " ahead of" : " behind") + " the leader's",
+                "synchronize both hosts with a time service"));
     }
 }

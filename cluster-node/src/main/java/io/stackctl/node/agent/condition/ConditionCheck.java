@@ -1,5 +1,6 @@
 package io.stackctl.node.agent.condition;
 
+import io.stackctl.cluster.reason.Advice;
 import java.io.IOException;
 import java.util.Optional;
 
@@ -15,5 +16,5 @@ public interface ConditionCheck {
      *
      * @throws IOException if the check is inconclusive; the previous verdict is then kept
      */
-    Optional<String> problem() throws IOException, InterruptedException;
+    Optional<Advice> problem() throws IOException, InterruptedException;
 }

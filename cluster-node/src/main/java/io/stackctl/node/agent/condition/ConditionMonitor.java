@@ -2,6 +2,7 @@ package io.stackctl.node.agent.condition;
 
 import io.stackctl.cluster.NodeCondition;
 import io.stackctl.cluster.NodeCondition.Kind;
+import io.stackctl.cluster.reason.Advice;
 import io.stackctl.node.io.Strings;
 import io.stackctl.wire.ConditionReport;
 import java.io.IOException;
@@ -61,7 +62,7 @@ public final class ConditionMonitor implements AutoCloseable {
     }
 
     public synchronized ConditionReport report() {
-        var problems = new EnumMap<Kind, String>(Kind.class);
+        var problems = new EnumMap<Kind, Advice>(Kind.class);
         var undecided = EnumSet.noneOf(Kind.class);
         verdicts.forEach((kind, verdict) -> {
             verdict.problem().ifPresent(text -> problems.put(kind, text));
@@ -79,7 +80,7 @@ public final class ConditionMonitor implements AutoCloseable {
                 // The pause comes first, so that checks do not compete with the daemon's startup.
                 Thread.sleep(interval);
                 try {
-                    if (observe(kind, verdict, check.problem().map(ConditionMonitor::oneLine))) {
+                    if (observe(kind, verdict, check.problem().map(ConditionMonitor::shorten))) {
                         onChange.run();
                     }
                 } catch (IOException failure) {
@@ -103,7 +104,7 @@ public final class ConditionMonitor implements AutoCloseable {
         verdict.recordInconclusive();
     }
 
-    private boolean observe(Kind kind, Verdict verdict, Optional<String> problem) {
+    private boolean observe(Kind kind, Verdict verdict, Optional<Advice> problem) {
         boolean hadProblem;
         synchronized (this) {
             hadProblem = verdict.problem().isPresent();
@@ -112,15 +113,20 @@ public final class ConditionMonitor implements AutoCloseable {
             }
         }
         if (problem.isPresent()) {
-            LOG.warn("node condition {}: {}", kind.label(), problem.get());
+            LOG.warn("node condition {}: {}", kind.label(), problem.get().text());
         } else if (hadProblem) {
             LOG.info("node condition {} has ended", kind.label());
         }
         return true;
     }
 
+    private static Advice shorten(Advice advice) {
+        var line = new Advice(oneLine(advice.problem()), advice.remedy().map(ConditionMonitor::oneLine));
+        return line.truncatedTo(Strings.truncate(line.text(), NodeCondition.MAX_MESSAGE_LENGTH));
+    }
+
     private static String oneLine(String text) {
-        return Strings.truncate(text.strip().replaceAll("\\s+", " "), NodeCondition.MAX_MESSAGE_LENGTH);
+        return text.strip().replaceAll("\\s+", " ");
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.stackctl.node.agent.condition;
 
+import io.stackctl.cluster.reason.Advice;
 import io.stackctl.node.docker.ContainerRuntime;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.io.DiskUsage;
@@ -15,7 +16,7 @@ import java.util.stream.Stream;
 
 /** Checks the space and inodes of the daemon's data directory and of the engine's directories. */
 public final class DiskCheck {
-    private static final String REMEDY = "; delete files there, such as unused images and container logs";
+    private static final String REMEDY = "delete files there, such as unused images and container logs";
 
     private final Path dataDirectory;
     private final ContainerRuntime runtime;
@@ -31,18 +32,18 @@ public final class DiskCheck {
         this.runtime = runtime;
     }
 
-    public Optional<String> checkLow() throws IOException, InterruptedException {
+    public Optional<Advice> checkLow() throws IOException, InterruptedException {
         return find(
                         DiskUsage::lowOnSpace,
                         DiskUsage::lowOnInodes,
                         "little space is left for ",
                         "few inodes are left for ")
-                .map(problem -> problem + REMEDY);
+                .map(problem -> Advice.of(problem, REMEDY));
     }
 
-    public Optional<String> checkFull() throws IOException, InterruptedException {
+    public Optional<Advice> checkFull() throws IOException, InterruptedException {
         return find(DiskUsage::outOfSpace, DiskUsage::outOfInodes, "no space is left for ", "no inodes are left for ")
-                .map(problem -> problem + ", so the node gets no new tasks" + REMEDY);
+                .map(problem -> Advice.of(problem + ", so the node gets no new tasks", REMEDY));
     }
 
     private Optional<String> find(

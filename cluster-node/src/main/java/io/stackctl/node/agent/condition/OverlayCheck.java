@@ -1,5 +1,6 @@
 package io.stackctl.node.agent.condition;
 
+import io.stackctl.cluster.reason.Advice;
 import io.stackctl.node.probe.ProbeLimits;
 import io.stackctl.node.probe.ProbeResult;
 import io.stackctl.node.trust.PeerAddress;
@@ -58,7 +59,7 @@ public final class OverlayCheck implements ConditionCheck {
     }
 
     @Override
-    public Optional<String> problem() throws IOException {
+    public Optional<Advice> problem() throws IOException {
         var network = transit.get();
         var others = network.stream()
                 .flatMap(OverlayCheck::neighbors)
@@ -75,15 +76,16 @@ public final class OverlayCheck implements ConditionCheck {
         if (others.stream().noneMatch(other -> daemonListens.test(other.getValue()))) {
             throw new IOException("the other nodes do not respond outside the tunnel either");
         }
-        return Optional.of(
-                "other nodes do not respond on the overlay network, although their daemons do; open UDP port "
+        return Optional.of(Advice.of(
+                "other nodes do not respond on the overlay network, although their daemons do",
+                "open UDP port "
                         + network.get().port()
                         + " between all nodes. If it is open, a network interface may write bad checksums; "
-                        + "run `stackctl doctor` on a manager for the remedy");
+                        + "run `stackctl doctor` on a manager for the remedy"));
     }
 
     /** Blames the port only if no peer responds, although one of them does on the unencrypted tunnel. */
-    private Optional<String> wireguardProblem(Transit network) {
+    private Optional<Advice> wireguardProblem(Transit network) {
         var silent = new ArrayList<Ipv4Address>();
         var others = neighbors(network).map(Map.Entry::getKey).iterator();
         while (others.hasNext() && silent.size() < ConditionLimits.OVERLAY_NEIGHBORS) {
@@ -95,8 +97,9 @@ public final class OverlayCheck implements ConditionCheck {
             responds.ifPresent(_ -> silent.add(other));
         }
         return silent.stream().anyMatch(other -> respondsThroughTunnel.test(network.own(), other))
-                ? Optional.of("other nodes do not respond on encrypted networks; open UDP port "
-                        + network.wireguardPort() + " between all nodes")
+                ? Optional.of(Advice.of(
+                        "other nodes do not respond on encrypted networks",
+                        "open UDP port " + network.wireguardPort() + " between all nodes"))
                 : Optional.empty();
     }
 

@@ -1,5 +1,6 @@
 package io.stackctl.node.agent.condition;
 
+import io.stackctl.cluster.reason.Advice;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -8,7 +9,7 @@ import java.util.Optional;
 /** The debounced result of one check. Every change is a Raft write and may send a notification. Not thread-safe. */
 final class Verdict {
     private boolean hasResult;
-    private Optional<String> problem = Optional.empty();
+    private Optional<Advice> problem = Optional.empty();
     private Duration changedAt = Duration.ZERO;
     private Optional<Duration> clearedAt = Optional.empty();
     private Duration clearAfter = ConditionLimits.HOLD_TIME;
@@ -23,7 +24,7 @@ final class Verdict {
         return hasResult;
     }
 
-    Optional<String> problem() {
+    Optional<Advice> problem() {
         return problem;
     }
 
@@ -33,7 +34,7 @@ final class Verdict {
     }
 
     /** Records a result, and returns whether the verdict has changed. */
-    boolean observe(Optional<String> result, Duration now) {
+    boolean observe(Optional<Advice> result, Duration now) {
         var current = streak.filter(previous -> previous.failing() == result.isPresent())
                 .orElseGet(() -> new Streak(result.isPresent(), now));
         streak = Optional.of(current);
@@ -57,7 +58,7 @@ final class Verdict {
         return change(result, now);
     }
 
-    private boolean change(Optional<String> result, Duration now) {
+    private boolean change(Optional<Advice> result, Duration now) {
         hasResult = true;
         problem = result;
         changedAt = now;

@@ -1,6 +1,7 @@
 package io.stackctl.node.backup.agent;
 
 import io.stackctl.backup.BackupSnapshot;
+import io.stackctl.cluster.reason.Advice;
 import io.stackctl.node.agent.volume.UsedVolumes;
 import io.stackctl.node.agent.volume.VolumeDirectory;
 import io.stackctl.node.backup.restic.Restic;
@@ -66,7 +67,8 @@ record FileBackup(
         for (var name : command.getVolumesList()) {
             var obstacle = usedVolumes
                     .condition(BackupCommands.requireValidFileName(name))
-                    .blockingReason(name, node);
+                    .blockingReason(name, node)
+                    .map(Advice::text);
             if (obstacle.isPresent()) {
                 throw new IOException(obstacle.get());
             }

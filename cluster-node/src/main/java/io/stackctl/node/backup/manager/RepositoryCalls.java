@@ -157,8 +157,9 @@ final class RepositoryCalls {
                 (state, old) -> PlannedRestore.all(state).stream()
                         .filter(planned -> planned.restore().repository().equals(old.name()))
                         .findFirst()
-                        .<Outcome>map(planned -> new Outcome.Refused(
-                                VolumeReasons.restoreInProgress(planned.volume(), planned.restore())))
+                        .<Outcome>map(planned ->
+                                new Outcome.Refused(VolumeReasons.restoreInProgress(planned.volume(), planned.restore())
+                                        .text()))
                         .orElseGet(() -> new Outcome.Accepted(Stream.<Change>concat(
                                         Stream.of(new Change.RemoveBackupRepository(old.name())),
                                         state.backupStatuses()

@@ -151,7 +151,8 @@ record RestoreCalls(
     private void requireProgress(List<PlannedRestore> unfinished) throws StatusException {
         for (PlannedRestore planned : unfinished) {
             if (!planned.restore().error().isEmpty() && reservations.isFree(LockSet.of(List.of(planned)))) {
-                throw Refusals.refused(VolumeReasons.restoreInProgress(planned.volume(), planned.restore()));
+                throw Refusals.refused(VolumeReasons.restoreInProgress(planned.volume(), planned.restore())
+                        .text());
             }
         }
     }

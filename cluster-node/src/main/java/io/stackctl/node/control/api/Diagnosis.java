@@ -11,8 +11,10 @@ import io.stackctl.node.io.ConnectionErrors;
 import io.stackctl.node.io.Strings;
 import io.stackctl.node.limits.ClientLimits;
 import io.stackctl.policy.SpecPolicy;
+import io.stackctl.policy.Violation;
 import io.stackctl.wire.Nanos;
 import io.stackctl.wire.QuarantineCodec;
+import io.stackctl.wire.ViolationCodec;
 import io.stackctl.wire.proto.ControlGrpc;
 import io.stackctl.wire.proto.DiagnoseReply;
 import io.stackctl.wire.proto.DiagnoseRequest;
@@ -72,9 +74,12 @@ public final class Diagnosis {
                 .forClients(snapshot)
                 .forEach((_, quarantine) -> reply.addQuarantines(QuarantineCodec.toMessage(quarantine)));
         if (depth >= ClientLimits.MAX_DIAGNOSIS_HOPS) {
-            SpecPolicy.ofRunningServices(snapshot, MAX_VIOLATIONS)
-                    .forEach(
-                            violation -> reply.addViolations(Strings.truncate(violation.text(), MAX_VIOLATION_LENGTH)));
+            ViolationCodec.write(
+                    SpecPolicy.ofRunningServices(snapshot, MAX_VIOLATIONS).stream()
+                            .map(Violation::advice)
+                            .map(advice -> advice.truncatedTo(Strings.truncate(advice.text(), MAX_VIOLATION_LENGTH)))
+                            .toList(),
+                    reply);
         }
         if (depth > 0) {
             reply.addAllOthers(queryOthers(snapshot, Math.min(depth, ClientLimits.MAX_DIAGNOSIS_HOPS) - 1));

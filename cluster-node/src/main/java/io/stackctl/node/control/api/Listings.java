@@ -193,7 +193,7 @@ public final class Listings {
         stack.get()
                 .current()
                 .ifPresent(current -> status.setStackRevision(current.number())
-                        .setOrigin(StackCodec.originToMessage(current.origin())));
+                        .setOrigin(StackCodec.originToMessage(current.origin(), current.message())));
         StackPhase.rollbackReason(stack.get()).ifPresent(status::setWhyBack);
         StackPhase.services(state, stack.get()).forEach(service -> status.addServices(service(service)));
         return status.setPhase(StackCodec.toMessage(StackPhase.of(state, stack.get())))

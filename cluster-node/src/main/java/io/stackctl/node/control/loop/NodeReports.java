@@ -95,12 +95,16 @@ final class NodeReports {
             var existing = stored.stream()
                     .filter(condition -> condition.kind() == kind)
                     .findFirst();
-            var message = report.problems().get(kind);
-            if (message != null) {
-                next.add(new NodeCondition(
-                        kind,
-                        Strings.truncate(message, NodeCondition.MAX_MESSAGE_LENGTH),
-                        existing.map(NodeCondition::since).orElse(now)));
+            var reported = report.problems().get(kind);
+            if (reported != null) {
+                String message = Strings.truncate(reported.text(), NodeCondition.MAX_MESSAGE_LENGTH);
+                // Format 13 does not store where the remedy starts, so only another text is a change.
+
+                next.add(existing.filter(known -> known.message().equals(message))
+                        .orElseGet(() -> new NodeCondition(
+                                kind,
+                                reported.truncatedTo(message),
+                                existing.map(NodeCondition::since).orElse(now))));
             } else if (report.undecided().contains(kind)) {
                 existing.ifPresent(next::add);
             }

@@ -1,5 +1,6 @@
 package io.stackctl.node.dataplane.dns;
 
+import io.stackctl.cluster.reason.Advice;
 import io.stackctl.node.dataplane.dns.DnsListener.Bound;
 import io.stackctl.node.io.EventLoops;
 import java.io.IOException;
@@ -94,7 +95,7 @@ public final class DnsServer implements AutoCloseable {
      *
      * @throws IOException if they have never responded
      */
-    public Optional<String> upstreamProblem() throws IOException {
+    public Optional<Advice> upstreamProblem() throws IOException {
         return upstream.health().problem();
     }
 

@@ -1,5 +1,6 @@
 package io.stackctl.node.dataplane.dns;
 
+import io.stackctl.cluster.reason.Advice;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
@@ -49,12 +50,13 @@ final class UpstreamHealth {
      * Describes the problem if all resolvers have stopped responding. Blocks while it probes. Throws if they are
      * unresponsive and have never responded.
      */
-    Optional<String> problem() throws IOException {
+    Optional<Advice> problem() throws IOException {
         var current = servers.get();
         unresponsive.retainAll(current);
         if (current.isEmpty()) {
             return everResponded
-                    ? Optional.of("the host no longer has a DNS server; add a nameserver to /etc/resolv.conf")
+                    ? Optional.of(
+                            Advice.of("the host no longer has a DNS server", "add a nameserver to /etc/resolv.conf"))
                     : Optional.empty();
         }
         if (!unresponsive.containsAll(current)) {
@@ -71,12 +73,14 @@ final class UpstreamHealth {
                 return Optional.empty();
             }
         }
-        return Optional.of("the host's DNS servers no longer respond ("
-                + current.stream()
-                        .map(server -> server.getAddress().getHostAddress())
-                        .sorted()
-                        .collect(Collectors.joining(", "))
-                + "), so tasks cannot resolve external names; check the servers and the host's firewall");
+        return Optional.of(Advice.of(
+                "the host's DNS servers no longer respond ("
+                        + current.stream()
+                                .map(server -> server.getAddress().getHostAddress())
+                                .sorted()
+                                .collect(Collectors.joining(", "))
+                        + "), so tasks cannot resolve external names",
+                "check the servers and the host's firewall"));
     }
 
     private boolean responds(InetSocketAddress server) {

@@ -1,6 +1,7 @@
 package io.stackctl.node.dataplane.routes;
 
 import io.stackctl.cluster.NetworkId;
+import io.stackctl.cluster.reason.Advice;
 import io.stackctl.node.dataplane.tunnel.HostProgram;
 import io.stackctl.node.dataplane.tunnel.Tunnels;
 import io.stackctl.node.docker.network.Bridge;
@@ -58,7 +59,7 @@ public final class HostRoutes {
     }
 
     /** Describes a route or rule that diverts the packets of one of the node's networks or of the routing mesh. */
-    public Optional<String> conflict(List<NetworkAssignment> networks) throws IOException {
+    public Optional<Advice> conflict(List<NetworkAssignment> networks) throws IOException {
         var sorted = networks.stream()
                 .sorted(Comparator.comparing(network -> network.spec().name()))
                 .toList();
@@ -70,7 +71,7 @@ public final class HostRoutes {
      * Asks the kernel for one address of each subnet, which detects routes that cover the whole subnet, but not
      * narrower ones.
      */
-    private Optional<String> ipv6Conflict(List<NetworkAssignment> networks) throws IOException {
+    private Optional<Advice> ipv6Conflict(List<NetworkAssignment> networks) throws IOException {
         var program = ip.get();
         if (program.isEmpty()
                 || networks.stream().allMatch(network -> network.ipv6().isEmpty())) {
@@ -89,9 +90,11 @@ public final class HostRoutes {
             }
             var address = subnet.get().deriveFrom(network.subnet().base());
             if (!route(program.get(), address).contains(device)) {
-                return Optional.of(
-                        "an IPv6 route or rule diverts the traffic of network %s (%s); remove it, or if it is outside the main table, run: ip -6 rule add to %2$s lookup main priority 1"
-                                .formatted(network.spec().name(), subnet.get()));
+                return Optional.of(Advice.of(
+                        "an IPv6 route or rule diverts the traffic of network %s (%s)"
+                                .formatted(network.spec().name(), subnet.get()),
+                        "remove it, or if it is outside the main table, run: ip -6 rule add to %s lookup main priority 1"
+                                .formatted(subnet.get())));
             }
         }
         return Optional.empty();
@@ -106,7 +109,7 @@ public final class HostRoutes {
         }
     }
 
-    private Optional<String> ipv4Conflict(List<NetworkAssignment> networks) throws IOException {
+    private Optional<Advice> ipv4Conflict(List<NetworkAssignment> networks) throws IOException {
         var policy = read();
         return networks.stream()
                 .flatMap(network -> conflict(
@@ -123,16 +126,13 @@ public final class HostRoutes {
                         "choose another range with stackctl swarm update --data-path-range RANGE"));
     }
 
-    private static Optional<String> conflict(RoutingPolicy policy, String device, String name, String remedy) {
+    private static Optional<Advice> conflict(RoutingPolicy policy, String device, String name, String remedy) {
         return policy.subnetOf(device)
                 .flatMap(subnet -> policy.diversion(subnet, device)
-                        .map(diversion -> "%s diverts the traffic of %s (%s); remove it, or %s%s"
-                                .formatted(
-                                        diversion.cause(),
-                                        name,
-                                        subnet,
-                                        remedy,
-                                        diversion
+                        .map(diversion -> Advice.of(
+                                "%s diverts the traffic of %s (%s)".formatted(diversion.cause(), name, subnet),
+                                "remove it, or " + remedy
+                                        + diversion
                                                 .priority()
                                                 .map(priority -> ", or run: ip rule add to %s lookup main priority %d"
                                                         .formatted(subnet, Math.max(priority - 1, 0)))

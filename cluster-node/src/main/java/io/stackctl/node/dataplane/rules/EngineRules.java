@@ -1,5 +1,6 @@
 package io.stackctl.node.dataplane.rules;
 
+import io.stackctl.cluster.reason.Advice;
 import io.stackctl.node.dataplane.tunnel.HostProgram;
 import io.stackctl.node.docker.network.Bridge;
 import io.stackctl.view.NetworkAssignment;
@@ -15,8 +16,7 @@ import java.util.regex.Pattern;
  */
 /** Checks that the engine's own firewall rules, which it installs only at startup and for a new network, still exist. */
 public final class EngineRules {
-    private static final String REMEDY =
-            "; restart Docker Engine, and keep the host's firewall from flushing all rules";
+    private static final String REMEDY = "restart Docker Engine, and keep the host's firewall from flushing all rules";
     private static final String CHAIN = "-N DOCKER\n";
     private static final Pattern JUMP = Pattern.compile("(?m)^-A FORWARD .*-j DOCKER(?!-USER)");
 
@@ -39,7 +39,7 @@ public final class EngineRules {
      * @param networks the cluster networks whose bridges exist
      * @throws IOException if the rules cannot be listed
      */
-    public Optional<String> problem(List<NetworkAssignment> networks) throws IOException {
+    public Optional<Advice> problem(List<NetworkAssignment> networks) throws IOException {
         if (iptablesVariants.isEmpty()
                 || (nft.isPresent() && new EngineTable(nft.get()).forwarding().isPresent())) {
             return Optional.empty();
@@ -52,12 +52,12 @@ public final class EngineRules {
             if (nat.contains(CHAIN)) {
                 var missing = missingFor(networks, filter, nat);
                 if (missing.isEmpty()) {
-                    return missing;
+                    return Optional.empty();
                 }
                 problem = missing.get();
             }
         }
-        return Optional.of(problem + REMEDY);
+        return Optional.of(Advice.of(problem, REMEDY));
     }
 
     private static String list(HostProgram iptables, String table) throws IOException {

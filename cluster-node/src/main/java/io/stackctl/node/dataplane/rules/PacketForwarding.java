@@ -1,5 +1,6 @@
 package io.stackctl.node.dataplane.rules;
 
+import io.stackctl.cluster.reason.Advice;
 import io.stackctl.node.dataplane.tunnel.HostProgram;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,7 +18,7 @@ import org.slf4j.LoggerFactory;
 public final class PacketForwarding {
     private static final Logger LOG = LoggerFactory.getLogger(PacketForwarding.class);
     private static final Path SETTINGS = Path.of("/proc/sys/net/ipv4");
-    private static final String EFFECT = ", so tasks have no outbound traffic and published ports fail; ";
+    private static final String EFFECT = ", so tasks have no outbound traffic and published ports fail";
     private static final Pattern DROPS = Pattern.compile("hook forward .*policy drop");
     private static final Pattern MAY_ACCEPT = Pattern.compile("\\b(accept|jump|goto|vmap|queue|xt target)\\b");
     private static final Pattern ONLY_REPLIES = Pattern.compile("ct state (?!!=)(?!.*\\bnew\\b)");
@@ -34,10 +35,11 @@ public final class PacketForwarding {
      * @param clusterDevices the cluster's interfaces, which need not exist
      * @param uplink the interface of the default route
      */
-    public Optional<String> problem(Collection<String> clusterDevices, Optional<String> uplink) throws IOException {
+    public Optional<Advice> problem(Collection<String> clusterDevices, Optional<String> uplink) throws IOException {
         if (isOff(SETTINGS.resolve("ip_forward"))) {
-            return Optional.of("net.ipv4.ip_forward is off" + EFFECT
-                    + "run sysctl net.ipv4.ip_forward=1, and correct the file in /etc/sysctl.d that turns it off");
+            return Optional.of(Advice.of(
+                    "net.ipv4.ip_forward is off" + EFFECT,
+                    "run sysctl net.ipv4.ip_forward=1, and correct the file in /etc/sysctl.d that turns it off"));
         }
         for (var device : clusterDevices) {
             if (isOff(setting(device))) {
@@ -53,8 +55,9 @@ public final class PacketForwarding {
         return disabledUplink.isPresent() ? disabledUplink.map(PacketForwarding::disabledMessage) : droppingChain();
     }
 
-    private static String disabledMessage(String device) {
-        return "forwarding is off on " + device + EFFECT + "run sysctl net/ipv4/conf/" + device + "/forwarding=1";
+    private static Advice disabledMessage(String device) {
+        return Advice.of(
+                "forwarding is off on " + device + EFFECT, "run sysctl net/ipv4/conf/" + device + "/forwarding=1");
     }
 
     private static Path setting(String device) {
@@ -73,7 +76,7 @@ public final class PacketForwarding {
      * Finds a chain that accepts no new connection at all, as in many sample nftables.conf files. A chain that accepts
      * some is assumed to be intended. The iptables table is skipped, because the engine's rules belong there.
      */
-    private Optional<String> droppingChain() throws IOException {
+    private Optional<Advice> droppingChain() throws IOException {
         if (nft.isEmpty()) {
             return Optional.empty();
         }
@@ -82,10 +85,10 @@ public final class PacketForwarding {
         for (var table : tables.entrySet()) {
             for (var chain : IncomingFilter.chains(table.getValue()).entrySet()) {
                 if (DROPS.matcher(chain.getValue()).find() && acceptsNothing(table.getKey(), chain.getKey())) {
-                    return Optional.of(
-                            "chain %s of table %s drops all forwarded traffic%sremove the chain, or accept the "
-                                            .formatted(chain.getKey(), table.getKey(), EFFECT)
-                                    + "traffic of the br-* and vx-* interfaces in it");
+                    return Optional.of(Advice.of(
+                            "chain " + chain.getKey() + " of table " + table.getKey() + " drops all forwarded traffic"
+                                    + EFFECT,
+                            "remove the chain, or accept the traffic of the br-* and vx-* interfaces in it"));
                 }
             }
         }

@@ -1,5 +1,6 @@
 package io.stackctl.node.member.peer;
 
+import io.stackctl.cluster.reason.Advice;
 import io.stackctl.node.dataplane.tunnel.Tunnels;
 import io.stackctl.node.member.identity.NodeIdentity;
 import io.stackctl.node.store.DurableFiles;
@@ -50,7 +51,7 @@ public final class LostAddressCheck {
     }
 
     /** Describes the lost address and the remedy; empty if there is none, or if that cannot be determined. */
-    public synchronized Optional<String> problem() {
+    public synchronized Optional<Advice> problem() {
         try {
             var advertised = identity.address().host();
             if (Ipv4Address.parse(advertised).isPresent() && isLost(advertised)) {
@@ -75,8 +76,9 @@ public final class LostAddressCheck {
         return seen && !present;
     }
 
-    private static String message(String address, String kind, String command) {
-        return "the host no longer has its %s address %s, so other nodes cannot reach it; restore the address, or run on that host: %s"
-                .formatted(kind, address, command);
+    private static Advice message(String address, String kind, String command) {
+        return Advice.of(
+                "the host no longer has its %s address %s, so other nodes cannot reach it".formatted(kind, address),
+                "restore the address, or run on that host: " + command);
     }
 }

@@ -1,5 +1,6 @@
 package io.stackctl.node.volume.agent;
 
+import io.stackctl.cluster.reason.Advice;
 import io.stackctl.node.agent.AgentFeatures;
 import io.stackctl.node.agent.link.ManagerLink;
 import io.stackctl.node.agent.link.ManagerLink.LinkBroken;
@@ -216,8 +217,9 @@ public final class VolumeCommands implements AgentFeatures.VolumeRequests {
      */
     private void requireIntact(List<String> names) throws RuntimeFailure, IOException {
         for (var name : names) {
-            var blockingReason =
-                    used.condition(name).blockingReason(name, runtime.describe().hostname());
+            var blockingReason = used.condition(name)
+                    .blockingReason(name, runtime.describe().hostname())
+                    .map(Advice::text);
             if (blockingReason.isPresent()) {
                 throw new IOException(blockingReason.get());
             }

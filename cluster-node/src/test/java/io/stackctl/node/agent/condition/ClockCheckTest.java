@@ -19,10 +19,10 @@ class ClockCheckTest {
     void aCorrectionOfThisHostsClockIsSeenWithoutAnotherHeartbeat() throws IOException {
         ownError = Duration.ofHours(-2);
         heartbeats(0, 0, 0);
-        assertThat(check.problem().orElseThrow()).contains("more than 30 minutes behind the leader's");
+        assertThat(check.problem().orElseThrow().text()).contains("more than 30 minutes behind the leader's");
 
         ownError = Duration.ofSeconds(6);
-        assertThat(check.problem().orElseThrow()).contains("more than 5 s ahead of the leader's");
+        assertThat(check.problem().orElseThrow().text()).contains("more than 5 s ahead of the leader's");
 
         ownError = Duration.ofSeconds(4);
         assertThat(check.problem()).isEmpty();

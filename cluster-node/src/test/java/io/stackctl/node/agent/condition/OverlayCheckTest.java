@@ -56,7 +56,7 @@ class OverlayCheckTest {
     void aNodeThatReachesNoNeighborHasAProblem() throws IOException {
         join(100);
 
-        assertThat(check.problem().orElseThrow()).contains("open UDP port 4789");
+        assertThat(check.problem().orElseThrow().text()).contains("open UDP port 4789");
         assertThat(probed).hasSize(ConditionLimits.OVERLAY_NEIGHBORS);
     }
 
@@ -64,7 +64,7 @@ class OverlayCheckTest {
     void theAdviceAlsoCoversAnOpenPortWithBadChecksums() throws IOException {
         join(2);
 
-        assertThat(check.problem().orElseThrow())
+        assertThat(check.problem().orElseThrow().text())
                 .contains("stackctl doctor", "checksums")
                 .hasSizeLessThanOrEqualTo(NodeCondition.MAX_MESSAGE_LENGTH);
     }
@@ -75,7 +75,7 @@ class OverlayCheckTest {
         reachable = Set.of(3, 50);
         encrypted = Map.of(50, false);
 
-        assertThat(check.problem().orElseThrow()).contains("encrypted networks", "open UDP port 4788");
+        assertThat(check.problem().orElseThrow().text()).contains("encrypted networks", "open UDP port 4788");
     }
 
     @Test

@@ -2,13 +2,14 @@ package io.stackctl.node.agent.condition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stackctl.cluster.reason.Advice;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class VerdictTest {
-    private static final Optional<String> HEALTHY = Optional.empty();
-    private static final Optional<String> BROKEN = Optional.of("broken");
+    private static final Optional<Advice> HEALTHY = Optional.empty();
+    private static final Optional<Advice> BROKEN = Optional.of(Advice.of("broken"));
 
     private final Verdict verdict = new Verdict();
     private Duration now = Duration.ZERO;
@@ -77,14 +78,14 @@ class VerdictTest {
         observe(BROKEN, 3);
         int changes = 0;
         for (int check = 0; check < 24; check++) {
-            changes += observe(Optional.of("broken " + check), 1);
+            changes += observe(Optional.of(Advice.of("broken " + check)), 1);
         }
 
         assertThat(changes).isEqualTo(2);
     }
 
     /** Returns how often the verdict changed. */
-    private int observe(Optional<String> result, int checks) {
+    private int observe(Optional<Advice> result, int checks) {
         int changes = 0;
         for (int check = 0; check < checks; check++) {
             now = now.plus(ConditionLimits.CHECK_INTERVAL);

@@ -8,6 +8,7 @@ import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeCondition;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.format.Feature;
+import io.stackctl.cluster.reason.Advice;
 import io.stackctl.node.store.Peer;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Platform;
@@ -137,7 +138,7 @@ class VoterPlanTest {
     }
 
     private void fill(Peer peer) {
-        var full = new NodeCondition(NodeCondition.Kind.DISK_FULL, "full", Instant.EPOCH);
+        var full = new NodeCondition(NodeCondition.Kind.DISK_FULL, Advice.of("full"), Instant.EPOCH);
         var node = state.nodes().get(peer.node()).orElseThrow();
         state = state.with(new Change.PutNode(node.withConditions(List.of(full), Instant.EPOCH)));
     }

@@ -10,6 +10,7 @@ import io.stackctl.cluster.NetworkId;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeCondition;
 import io.stackctl.cluster.NodeCondition.Kind;
+import io.stackctl.cluster.reason.Advice;
 import io.stackctl.event.ClusterEvents;
 import io.stackctl.fixtures.NodeBuilder;
 import io.stackctl.node.store.LogFormat;
@@ -33,21 +34,21 @@ class NodeReportsTest {
 
     @Test
     void aConditionKeepsItsStartAndCausesOneEventAtEachEnd() {
-        assertThat(report(Map.of(Kind.DNS, "first"))).containsExactly("condition dns: first");
+        assertThat(report(Map.of(Kind.DNS, Advice.of("first")))).containsExactly("condition dns: first");
         var began = now;
 
-        assertThat(report(Map.of(Kind.DNS, "second"))).isEmpty();
-        assertThat(stored()).containsExactly(new NodeCondition(Kind.DNS, "second", began));
+        assertThat(report(Map.of(Kind.DNS, Advice.of("second")))).isEmpty();
+        assertThat(stored()).containsExactly(new NodeCondition(Kind.DNS, Advice.of("second"), began));
 
-        assertThat(report(Map.of(Kind.CLOCK, "late")))
+        assertThat(report(Map.of(Kind.CLOCK, Advice.of("late"))))
                 .containsExactly("condition-cleared dns", "condition clock: late");
     }
 
     @Test
     void aRepeatedReportOrARestartedDaemonCausesNoWrite() {
-        report(Map.of(Kind.DNS, "down"));
+        report(Map.of(Kind.DNS, Advice.of("down")));
 
-        assertThat(changes(new ConditionReport(Map.of(Kind.DNS, "down"), Set.of())))
+        assertThat(changes(new ConditionReport(Map.of(Kind.DNS, Advice.of("down")), Set.of())))
                 .isEmpty();
         assertThat(changes(new ConditionReport(Map.of(), Set.of(Kind.values()))))
                 .isEmpty();
@@ -55,7 +56,7 @@ class NodeReportsTest {
 
     @Test
     void aLongMessageIsTruncated() {
-        report(Map.of(Kind.DNS, "x".repeat(100_000)));
+        report(Map.of(Kind.DNS, Advice.of("x".repeat(100_000))));
 
         assertThat(stored().getFirst().message()).hasSize(NodeCondition.MAX_MESSAGE_LENGTH);
     }
@@ -89,7 +90,7 @@ class NodeReportsTest {
     }
 
     /** Returns the resulting events. */
-    private List<String> report(Map<Kind, String> problems) {
+    private List<String> report(Map<Kind, Advice> problems) {
         var before = state;
         var changes = changes(new ConditionReport(problems, Set.of()));
         state = state.with(changes);

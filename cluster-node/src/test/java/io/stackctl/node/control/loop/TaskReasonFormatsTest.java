@@ -62,8 +62,8 @@ class TaskReasonFormatsTest {
                 .getLast();
 
         assertThat(stored.kind()).isEqualTo(TaskWarning.Kind.FOREIGN_WRITER);
-        assertThat(stored.decoded()).isEqualTo(writer.warning());
-        assertThat(ForeignWriter.of(lookalike)).isEmpty();
+        assertThat(stored).isEqualTo(writer.warning());
+        assertThat(lookalike.storedWriter()).isEmpty();
     }
 
     @Test
@@ -95,7 +95,7 @@ class TaskReasonFormatsTest {
 
         assertThat(task.withWaitReason(STORAGE)).isSameAs(task);
         assertThat(report(task, UNHEALTHY)).isEmpty();
-        assertThat(report(task, UNHEALTHY.untyped())).isEmpty();
+        assertThat(report(task, status(new TaskError.Other("unhealthy: 503")))).isEmpty();
     }
 
     @Test

@@ -116,7 +116,7 @@ final class UpstreamTest {
                 .isEmpty();
 
         query(PLAIN_CLIENT);
-        assertThat(server.upstreamProblem().orElseThrow()).contains("no longer respond (127.0.0.11)");
+        assertThat(server.upstreamProblem().orElseThrow().text()).contains("no longer respond (127.0.0.11)");
 
         try (var _ = FakeResolver.overUdp(at(OF_HOST), query -> List.of(FakeResolver.bare(query, 0x8005)))) {
             Await.until("a probe gets a response", Duration.ofSeconds(30), this::upstreamIsHealthy);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.ClusterId;
 import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.reason.Advice;
 import io.stackctl.node.member.DataFiles;
 import io.stackctl.node.member.identity.NodeIdentity;
 import io.stackctl.node.trust.PeerAddress;
@@ -26,7 +27,9 @@ class LostAddressCheckTest {
                 new PeerAddress("0.0.0.0", 2377),
                 new PeerAddress(advertised, 2377),
                 dataPath);
-        return new LostAddressCheck(identity, DataFiles.seenAddress(data), List.of(ofHost)::contains).problem();
+        return new LostAddressCheck(identity, DataFiles.seenAddress(data), List.of(ofHost)::contains)
+                .problem()
+                .map(Advice::text);
     }
 
     @Test

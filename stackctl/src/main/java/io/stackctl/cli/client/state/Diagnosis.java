@@ -1,7 +1,8 @@
 package io.stackctl.cli.client.state;
 
-import io.stackctl.cluster.reason.LegacyText;
+import io.stackctl.cluster.reason.Advice;
 import io.stackctl.wire.DecodeException;
+import io.stackctl.wire.ViolationCodec;
 import io.stackctl.wire.proto.DiagnoseReply;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -25,7 +26,7 @@ public record Diagnosis(
         List<Peer> peers,
         List<Clock> clocks,
         boolean safeMode,
-        List<ForbiddenSetting> violations) {
+        List<Advice> violations) {
 
     public Diagnosis {
         peers = List.copyOf(peers);
@@ -47,14 +48,6 @@ public record Diagnosis(
             Instant requestedAt,
             Instant respondedAt,
             Optional<Diagnosis> reply) {}
-
-    /** A setting that the deploy role may not use, and how to permit it. */
-    public record ForbiddenSetting(String description, Optional<String> remedy) {
-        private static ForbiddenSetting decode(String violation) {
-            List<String> parts = LegacyText.violationParts(violation);
-            return new ForbiddenSetting(parts.getFirst(), parts.stream().skip(1).findFirst());
-        }
-    }
 
     /** The readings of a manager's and a node's clock at the same moment. */
     public record Clock(String node, Instant managerTime, Instant nodeTime) {}
@@ -81,7 +74,7 @@ public record Diagnosis(
                                 new Clock(clock.getNodeId(), instant(clock.getManager()), instant(clock.getNode())))
                         .toList(),
                 reply.getSafeMode(),
-                reply.getViolationsList().stream().map(ForbiddenSetting::decode).toList());
+                ViolationCodec.read(reply));
     }
 
     private static Instant instant(long nanos) {

@@ -11,7 +11,7 @@ final class DeployRoleChecks {
         return diagnosis.violations().stream()
                 .map(setting -> Finding.warn(
                         "deploy role",
-                        setting.description() + ", which no deploy grant for its stack permits",
+                        setting.problem() + ", which no deploy grant for its stack permits",
                         "if that is not intended, change or remove the service"
                                 + setting.remedy().map("; otherwise "::concat).orElse("")))
                 .toList();

@@ -1,7 +1,7 @@
 package io.stackctl.cli.commands.doctor;
 
 import io.stackctl.cli.client.Responses;
-import io.stackctl.cluster.reason.LegacyText;
+import io.stackctl.cluster.reason.Advice;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -25,20 +25,18 @@ public final class VolumeChecks {
         var waiting = new TreeMap<String, SortedSet<String>>();
         for (var service : tasks.services()) {
             service.tasks()
-                    .forEach(task -> task.volumeWait()
+                    .forEach(task -> task.volumeAdvice()
+                            // A wait with a remedy is in the cluster's list of problems.
+                            .filter(advice -> advice.remedy().isEmpty())
+                            .map(Advice::problem)
                             .ifPresent(reason -> waiting.computeIfAbsent(reason, _ -> new TreeSet<>())
                                     .add(service.name())));
         }
         var findings = new ArrayList<Finding>();
-        waiting.forEach((reason, services) -> {
-            // A wait with a remedy is in the cluster's list of problems.
-            if (LegacyText.volumeWait(reason).remedy().isEmpty()) {
-                findings.add(Finding.warn(
-                        CHECK,
-                        String.join(", ", services) + " cannot start: " + reason,
-                        "wait until the transfer has finished"));
-            }
-        });
+        waiting.forEach((reason, services) -> findings.add(Finding.warn(
+                CHECK,
+                String.join(", ", services) + " cannot start: " + reason,
+                "wait until the transfer has finished")));
         if (failover.orElse(false)) {
             findings.add(Finding.warn(
                     CHECK,

@@ -6,7 +6,6 @@ import io.stackctl.cli.output.WordWrap;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.reason.RevisionOrigin;
-import io.stackctl.cluster.reason.RollbackMessage;
 import io.stackctl.report.FailureCause;
 import io.stackctl.report.FailureCauses;
 import io.stackctl.report.ServiceState;
@@ -80,9 +79,10 @@ record HistoryScreen(StackReport report, Map<Long, List<String>> changes, boolea
     }
 
     private static String message(StackRevision revision) {
-        return isAutomatic(revision)
-                ? RollbackMessage.decode(revision.message()).notes()
-                : revision.message();
+        return revision.origin()
+                .rollback()
+                .map(RevisionOrigin.AutomaticRollback::notes)
+                .orElse(revision.message());
     }
 
     private List<String> changeLines(List<String> all) {

@@ -74,7 +74,7 @@ record StackReport(LatestDeploy deploy, ReleaseFacts facts, List<Problem> proble
                 listed.nodes(),
                 now,
                 StackPhase.rollbackReason(stack),
-                stack.current().flatMap(revision -> revision.origin().failedTask()));
+                stack.current().flatMap(revision -> revision.origin().rollback()));
         var deploy = new LatestDeploy(stack, services);
         return new StackReport(
                 deploy,

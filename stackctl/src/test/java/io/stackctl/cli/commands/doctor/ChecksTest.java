@@ -12,6 +12,8 @@ import io.stackctl.cluster.Lag;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeCondition;
 import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.reason.Advice;
+import io.stackctl.cluster.reason.SyncState;
 import io.stackctl.policy.Permission;
 import io.stackctl.policy.Violation;
 import io.stackctl.problem.Problem;
@@ -280,7 +282,10 @@ class ChecksTest {
     @Test
     void aNodeThatIsBehindIsNamed() {
         var behind = node("w1", Node.Role.WORKER, Node.State.READY, 1, true)
-                .with(new Node.NodeStatus(Node.State.READY, Lag.BEHIND.message(), ""), NOW);
+                .with(
+                        new Node.NodeStatus(
+                                Node.State.READY, Lag.BEHIND.message(), "", Optional.empty(), SyncState.EXCLUDED),
+                        NOW);
 
         assertThat(problems(cluster("id-m1", manager("m1", Node.State.READY), behind)))
                 .containsExactly("WARN managers", "FAIL node w1");
@@ -290,7 +295,9 @@ class ChecksTest {
     void aNodeThatIsOutOfSyncIsShownWithTheCauseItReported() {
         var ready = node("w1", Node.Role.WORKER, Node.State.READY, 1, true);
         var failing = ready.with(ready.description().withSyncError("nft failed:\nno such file"), NOW);
-        var behind = failing.with(new Node.NodeStatus(Node.State.READY, Lag.BEHIND.message(), ""), NOW);
+        var behind = failing.with(
+                new Node.NodeStatus(Node.State.READY, Lag.BEHIND.message(), "", Optional.empty(), SyncState.EXCLUDED),
+                NOW);
         var expected = "out of sync: DNS and load balancer updates are not being applied; the node gets no new tasks"
                 + "; cause: nft failed: no such file";
 
@@ -304,8 +311,8 @@ class ChecksTest {
     @Test
     void eachConditionIsOneFindingWithItsRemedy() {
         var conditions = List.of(
-                new NodeCondition(NodeCondition.Kind.ENGINE, "no response; start it", NOW),
-                new NodeCondition(NodeCondition.Kind.DISK_LOW, "little space; delete files", NOW));
+                new NodeCondition(NodeCondition.Kind.ENGINE, Advice.of("no response", "start it"), NOW),
+                new NodeCondition(NodeCondition.Kind.DISK_LOW, Advice.of("little space", "delete files"), NOW));
         var worker = node("w1", Node.Role.WORKER, Node.State.READY, 1, false).withConditions(conditions, NOW);
 
         assertThat(cluster("id-m1", manager("m1", Node.State.READY), worker))

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stackctl.cli.client.state.VolumeState;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeCondition;
+import io.stackctl.cluster.reason.Advice;
 import io.stackctl.fixtures.NodeBuilder;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,7 +18,7 @@ class LeftoverChecksTest {
     private static final Instant NOW = Instant.EPOCH.plus(Duration.ofDays(3));
     private static final Node ROOMY = NodeBuilder.node("roomy", 1, NOW);
     private static final Node FILLING = NodeBuilder.node("filling", 2, NOW)
-            .withConditions(List.of(new NodeCondition(NodeCondition.Kind.DISK_LOW, "low", NOW)), NOW);
+            .withConditions(List.of(new NodeCondition(NodeCondition.Kind.DISK_LOW, Advice.of("low"), NOW)), NOW);
 
     @Test
     void onlyUnusedEarlierDataOnAFillingDiskIsNamedWithTheLargestFirst() {

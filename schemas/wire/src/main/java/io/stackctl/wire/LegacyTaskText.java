@@ -1,5 +1,10 @@
-package io.stackctl.cluster.reason;
+package io.stackctl.wire;
 
+import io.stackctl.cluster.reason.ForeignWriter;
+import io.stackctl.cluster.reason.TaskActivity;
+import io.stackctl.cluster.reason.TaskError;
+import io.stackctl.cluster.reason.TaskWarning;
+import io.stackctl.cluster.reason.WaitReason;
 import io.stackctl.spec.ServiceSpec.Dependencies.Condition;
 import java.util.Locale;
 import java.util.Optional;
@@ -10,7 +15,7 @@ import java.util.regex.Pattern;
  * The part of {@link LegacyText} that decodes sentences about tasks. They are what version 1.0.0 wrote, so they must not
  * follow later changes of wording.
  */
-final class LegacyTaskText {
+public final class LegacyTaskText {
     private static final String VOLUME = "waiting for its data: ";
     private static final String STOPPED = "stopped by ";
     private static final String CANNOT_STOP = "cannot stop its container: ";
@@ -31,16 +36,9 @@ final class LegacyTaskText {
     private static final Pattern EXIT =
             pattern("task: non-zero exit \\((-?\\d{1,9})\\)(: " + STOPPED_UNHEALTHY + ")?(?:: |\\z)(.*)");
 
-    /** Where a quoted health check failure begins. A bare "unhealthy" may be the name of a service or an image. */
-    private static final Pattern PROBE_FAILURE = pattern(STOPPED_UNHEALTHY + "|(?<= failed to start: )unhealthy: ");
-
-    /** The words that precede a lifecycle hook's output. Agents of every version report this error only as text. */
-    private static final Pattern HOOK_FAILURE =
-            pattern("(?:pre_start|post_start|pre_stop) hook \\d+ exited with code -?\\d+(?=: )");
-
     private LegacyTaskText() {}
 
-    static WaitReason waitReason(String text) {
+    public static WaitReason waitReason(String text) {
         if (text.equals("waiting for the restart delay")) {
             return new WaitReason.RestartDelay();
         }
@@ -49,10 +47,10 @@ final class LegacyTaskText {
         }
         Matcher restore = RESTORE.matcher(text);
         if (restore.matches()) {
-            return new WaitReason.Restore(restore.group(2), restore.group(1));
+            return new WaitReason.Restore(restore.group(2), LegacyText.volumeWait(restore.group(1)));
         }
         if (text.startsWith(VOLUME)) {
-            return new WaitReason.Volume(text.substring(VOLUME.length()));
+            return new WaitReason.Volume(LegacyText.volumeWait(text.substring(VOLUME.length())));
         }
         if (UNSCHEDULABLE.matcher(text).matches()) {
             return new WaitReason.Unschedulable(text);
@@ -77,12 +75,12 @@ final class LegacyTaskText {
         if (holder.matches()) {
             return new WaitReason.LeaseHolder(holder.group(1), holder.group(2), holder.group(3) != null);
         }
-        return new WaitReason.Untyped(text);
+        return new WaitReason.Other(text);
     }
 
-    static TaskError error(String text) {
+    public static TaskError error(String text) {
         if (text.startsWith(VOLUME)) {
-            return new TaskError.MissingVolume(text.substring(VOLUME.length()));
+            return new TaskError.MissingVolume(LegacyText.volumeWait(text.substring(VOLUME.length())));
         }
         if (text.startsWith(CANNOT_STOP)) {
             return new TaskError.CannotStop(text.substring(CANNOT_STOP.length()));
@@ -104,7 +102,7 @@ final class LegacyTaskText {
                 : new TaskError.StoppedUnhealthy(code, exit.group(3));
     }
 
-    static TaskActivity.Kind activityKind(String text) {
+    public static TaskActivity.Kind activityKind(String text) {
         return switch (text) {
             case "starting" -> TaskActivity.Kind.PROCESS_STARTED;
             case "", "new", "created", "assigned", "accepted", "preparing", "prepared", "ready", "started" ->
@@ -114,12 +112,16 @@ final class LegacyTaskText {
     }
 
     /** Formats before 12 hold a foreign writer only as this sentence. */
-    static Optional<ForeignWriter> foreignWriter(String text) {
+    private static Optional<ForeignWriter> foreignWriter(String text) {
         Matcher match = FOREIGN_WRITER.matcher(text);
         return match.matches() ? Optional.of(new ForeignWriter(match.group(1), match.group(2))) : Optional.empty();
     }
 
-    static TaskWarning.Kind warningKind(String text) {
+    public static TaskWarning warning(String text) {
+        return new TaskWarning(warningKind(text), text, foreignWriter(text));
+    }
+
+    private static TaskWarning.Kind warningKind(String text) {
         if (foreignWriter(text).isPresent()) {
             return TaskWarning.Kind.FOREIGN_WRITER;
         }
@@ -129,16 +131,6 @@ final class LegacyTaskText {
         return text.startsWith("a task was started by an earlier version, and its Docker socket")
                 ? TaskWarning.Kind.OUTDATED_SOCKET
                 : TaskWarning.Kind.OTHER;
-    }
-
-    static String withoutProbeOutput(String text) {
-        Matcher failure = PROBE_FAILURE.matcher(text);
-        return failure.find() ? text.substring(0, failure.start()) + "unhealthy" : text;
-    }
-
-    static String withoutHookOutput(String text) {
-        Matcher failure = HOOK_FAILURE.matcher(text);
-        return failure.find() ? text.substring(0, failure.end()) : text;
     }
 
     private static Pattern pattern(String regex) {

@@ -1,15 +1,17 @@
-package io.stackctl.cluster.reason;
+package io.stackctl.wire;
 
+import io.stackctl.cluster.reason.Advice;
+import io.stackctl.cluster.reason.RevisionOrigin;
+import io.stackctl.cluster.reason.RolloutCause;
+import io.stackctl.cluster.reason.SyncState;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Recovers typed reasons from the sentences that stood for them before log format 9. Only this class and its parts,
- * {@link LegacyTaskText} and {@link RollbackMessage}, may interpret stackctl's own text.
- * Codecs call it when a message lacks the typed
- * field, and so do the released constructors that take only text.
+ * Recovers typed facts from the sentences in stored data and in the messages of 1.5.0. Only this class and {@link
+ * LegacyTaskText} may interpret stackctl's own text, and only codecs call them, for a message that lacks the typed field.
  *
  * <p>The sentences here are a stored format. Do not share them with the code that renders text, and never change them.
  */
@@ -27,6 +29,9 @@ public final class LegacyText {
     private static final Pattern REQUESTED = Pattern.compile("rolled back(?: to revision (\\d{1,18}))? on request");
     private static final Pattern RELEASE_UNDONE =
             Pattern.compile("rolled back to revision (\\d{1,18})(?:: revision (\\d{1,18}) failed)?");
+    private static final Pattern ROLLBACK =
+            Pattern.compile("(?s)revision \\d+ failed(?:: (?:service (?<service>[^\\s:]+): )?(?<cause>.*?))?"
+                    + "; (?:rolled back to revision \\d+|revision \\d+ was left unchanged)(?:; (?<notes>.*))?");
     private static final String HELD_BACK = "held back by ";
     private static final String REMEDY_SEPARATOR = "; ";
 
@@ -36,7 +41,7 @@ public final class LegacyText {
     public static RevisionOrigin revisionOrigin(long number, String message, boolean restoresRevision) {
         long previous = number - 1;
         if (restoresRevision && message.startsWith("revision " + previous + " failed")) {
-            return new RevisionOrigin.AutomaticRollback(failedTask(message));
+            return rollback(message).withTask(failedTask(message), Optional.empty());
         }
         if (message.startsWith("service ") && message.endsWith(" during revision " + previous)) {
             return new RevisionOrigin.ManualChange();
@@ -48,8 +53,22 @@ public final class LegacyText {
         };
     }
 
+    /** Decodes the message of an automatic rollback, apart from its task. A message of another form is kept whole, as the cause. */
+    static RevisionOrigin.AutomaticRollback rollback(String message) {
+        Matcher parts = ROLLBACK.matcher(message);
+        if (!parts.matches()) {
+            return RevisionOrigin.AutomaticRollback.unexplained(message);
+        }
+        return new RevisionOrigin.AutomaticRollback(
+                Optional.empty(),
+                Optional.empty(),
+                Optional.ofNullable(parts.group("service")),
+                Optional.ofNullable(parts.group("cause")).map(LegacyText::rolloutCause),
+                Optional.ofNullable(parts.group("notes")).orElse(""));
+    }
+
     /** The ID of the task that the message of an automatic rollback blames. */
-    public static Optional<String> failedTask(String message) {
+    private static Optional<String> failedTask(String message) {
         Matcher match = FAILED_TASK.matcher(message);
         return match.find() ? Optional.of(match.group(1)) : Optional.empty();
     }
@@ -80,7 +99,8 @@ public final class LegacyText {
         }
         if (match.usePattern(NOT_STARTED).matches()) {
             return new RolloutCause.TasksNotStarted(
-                    Integer.parseInt(match.group(1)), Optional.ofNullable(match.group(2)));
+                    Integer.parseInt(match.group(1)),
+                    Optional.ofNullable(match.group(2)).map(LegacyTaskText::error));
         }
         if (match.usePattern(CANARY_READY).matches()) {
             return new RolloutCause.CanaryReady(Integer.parseInt(match.group(1)), Integer.parseInt(match.group(2)));
@@ -115,25 +135,17 @@ public final class LegacyText {
     }
 
     /** Decodes the message of a node condition. Its remedy may contain semicolons. */
-    public static Advice nodeCondition(String message) {
-        return advice(message, message.indexOf(REMEDY_SEPARATOR));
+    static Advice nodeCondition(String message) {
+        return Advice.split(message, message.indexOf(REMEDY_SEPARATOR));
     }
 
     /** Decodes why a task waits for a volume. Its problem may contain semicolons. */
-    public static Advice volumeWait(String explanation) {
-        return advice(explanation, explanation.lastIndexOf(REMEDY_SEPARATOR));
-    }
-
-    private static Advice advice(String text, int separator) {
-        if (separator < 0) {
-            return new Advice(text, Optional.empty());
-        }
-        return new Advice(
-                text.substring(0, separator), Optional.of(text.substring(separator + REMEDY_SEPARATOR.length())));
+    static Advice volumeWait(String explanation) {
+        return Advice.split(explanation, explanation.lastIndexOf(REMEDY_SEPARATOR));
     }
 
     /** Splits a violation of the deploy role into the setting and its remedy. A truncated one may lack the remedy. */
-    public static List<String> violationParts(String violation) {
-        return List.of(violation.split("; (?=an admin can)", 2));
+    static Advice violation(String text) {
+        return Advice.split(text, text.indexOf(REMEDY_SEPARATOR + "an admin can"));
     }
 }
