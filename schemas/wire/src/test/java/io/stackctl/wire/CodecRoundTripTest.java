@@ -132,7 +132,8 @@ class CodecRoundTripTest {
                         List.of(new NodeCondition(NodeCondition.Kind.DNS, advice, Instant.EPOCH)), Instant.EPOCH);
         Task task = records.next(Task.class).withWaitReason(new WaitReason.Volume(advice));
         task = task.reporting(task.status()
-                .judgedAs(Phase.PREPARING, TaskActivity.routine(""), Optional.of(new TaskError.MissingVolume(advice))));
+                .withHold(false)
+                .judgedAs(Phase.STARTING, TaskActivity.routine(""), Optional.of(new TaskError.MissingVolume(advice))));
         collect(NodeCodec.toMessage(node), written);
         collect(TaskCodec.toMessage(task), written);
         assertThat(TaskCodec.fromMessage(TaskCodec.toMessage(task))).isEqualTo(task);
@@ -143,7 +144,8 @@ class CodecRoundTripTest {
                 .filter(type -> !type.getName().equals("ChangesMessage"))
                 .forEach(type -> fields(type, declared));
         assertThat(declared).isNotEmpty();
-        assertThat(written).containsAll(declared);
+        declared.removeAll(written);
+        assertThat(declared).as("fields that are never written").isEmpty();
     }
 
     private static void fields(Descriptor type, Set<String> names) {
