@@ -8,7 +8,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.Status;
 import io.stackctl.cluster.format.Feature;
+import io.stackctl.cluster.reason.ListeningPorts;
 import io.stackctl.fixtures.AssignmentBuilder;
 import io.stackctl.fixtures.Await;
 import io.stackctl.fixtures.NodeStateBuilder;
@@ -36,6 +38,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -126,6 +129,35 @@ class AgentTest {
         AgentMessage running = received(message -> reports(message, PhaseMessage.PHASE_RUNNING));
         assertThat(running.getReports().getReports(0).getStatus().getOpenPortsList())
                 .containsExactly(80);
+    }
+
+    @Test
+    void aPortThatOpenedOnDemandIsStillIncidentalAfterARestart() throws IOException {
+        bench.openPorts = Optional.of(new OpenPorts(Set.of(80), Set.of()));
+        var port = new PortSpec(
+                80, Optional.of(80), PortSpec.Protocol.TCP, PortSpec.PublishMode.INGRESS, Optional.empty());
+        NodePicture desired = nodeState(1).with(task("t1").port(port)).build();
+        bench.follow(nodeState(1).with(task("t1").port(port)));
+        var onDemand = new ListeningPorts(List.of(80), List.of(), List.of(), List.of(80), List.of(), List.of(), false);
+        Status saved = bench.await("t1", Phase.RUNNING).withPorts(onDemand);
+        agent.close();
+        bench.restartWorker();
+        new LocalState(directory.resolve("agent/picture"))
+                .write(desired, Map.of(desired.tasks().keySet().iterator().next(), saved));
+        bench.openPorts = Optional.of(new OpenPorts(Set.of(80, 81), Set.of()));
+
+        agent = newAgent();
+        agent.start();
+        Await.until("a session", LIMIT, () -> manager.received.stream().anyMatch(AgentMessage::hasHello));
+        manager.send(desired);
+
+        ListeningPorts observed = Await.value(
+                "the ports are checked again",
+                LIMIT,
+                () -> bench.status("t1")
+                        .map(Status::ports)
+                        .filter(ports -> ports.open().contains(81)));
+        assertThat(observed.incidental()).containsExactly(80);
     }
 
     @Test
