@@ -49,7 +49,7 @@ class HostSettingsTest {
         hosts.run("h1", "ip rule add priority 5270 lookup 52");
 
         assertThat(hosts.read("h1", "ip route get 10.7.0.9")).contains("dev eth0");
-        var conflict = routes.conflict(network(false)).orElseThrow();
+        var conflict = routes.conflict(network(false)).orElseThrow().text();
         assertThat(conflict)
                 .startsWith(
                         "the route to 10.0.0.0/12 on eth0 in table 52 diverts the traffic of network shop (10.7.0.0/24)");
@@ -82,10 +82,10 @@ class HostSettingsTest {
         assertThat(routes.conflict(networks)).as("the bridge has no IPv6").isEmpty();
 
         hosts.run("h1", "ip -6 address add fd00:7::a07:f1/64 dev " + BRIDGE + " nodad");
-        var conflict = routes.conflict(networks).orElseThrow();
+        var conflict = routes.conflict(networks).orElseThrow().text();
         assertThat(conflict).contains("diverts the traffic of network shop (fd00:7::/64)");
         hosts.run("h1", "ip -6 route replace unreachable default table 52");
-        assertThat(routes.conflict(networks)).contains(conflict);
+        assertThat(routes.conflict(networks).orElseThrow().text()).isEqualTo(conflict);
 
         hosts.run("h1", conflict.replaceFirst(".* run: ", ""));
         assertThat(routes.conflict(networks)).isEmpty();
@@ -103,14 +103,15 @@ class HostSettingsTest {
         assertThat(rules.problem(network(false))).isEmpty();
 
         hosts.run("h1", "iptables-nft -t nat -F");
-        assertThat(rules.problem(network(false)).orElseThrow()).contains("NAT rule", "network shop");
+        assertThat(rules.problem(network(false)).orElseThrow().text()).contains("NAT rule", "network shop");
         assertThat(rules.problem(network(true))).isEmpty();
 
         hosts.run("h1", "iptables-nft -F");
-        assertThat(rules.problem(network(true)).orElseThrow()).contains("FORWARD chain");
+        assertThat(rules.problem(network(true)).orElseThrow().text()).contains("FORWARD chain");
 
         hosts.run("h1", "nft flush ruleset");
-        assertThat(rules.problem(List.of()).orElseThrow()).contains("new networks fail", "restart Docker Engine");
+        assertThat(rules.problem(List.of()).orElseThrow().text())
+                .contains("new networks fail", "restart Docker Engine");
 
         hosts.run("h1", "nft add table ip docker-bridges");
         assertThat(rules.problem(network(false)))
@@ -125,7 +126,7 @@ class HostSettingsTest {
                 "h1",
                 () -> forwarding
                         .problem(List.of(BRIDGE, "vx-absent"), Optional.of("eth0"))
-                        .ifPresent(problem::set));
+                        .ifPresent(advice -> problem.set(advice.text())));
         return problem.get();
     }
 
