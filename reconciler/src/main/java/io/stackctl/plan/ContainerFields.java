@@ -24,7 +24,7 @@ final class ContainerFields {
     private ContainerFields() {}
 
     static void add(Fields fields, ContainerSpec container) {
-        fields.addReplacingTasks("image", container.image())
+        fields.addReplacingTasks(FieldId.IMAGE, "image", container.image())
                 .addReplacingTasks("pull_policy", container.pull().name().toLowerCase(Locale.ROOT))
                 .addReplacingTasks("labels", ordinaryLabels(container))
                 .addReplacingTasks("stop_signal", container.stopSignal())
@@ -36,8 +36,8 @@ final class ContainerFields {
                 .labels()
                 .forEach((label, value) ->
                         LabelSetting.fieldName(label).ifPresent(name -> fields.addReplacingTasks(name, value)));
-        container.secrets().forEach(file -> fields.addReplacingTasks("secrets " + file.name(), file(file)));
-        container.configs().forEach(file -> fields.addReplacingTasks("configs " + file.name(), file(file)));
+        container.secrets().forEach(file -> fields.addReplacingTasks(FieldId.secret(file.name()), "secrets " + file.name(), file(file)));
+        container.configs().forEach(file -> fields.addReplacingTasks(FieldId.config(file.name()), "configs " + file.name(), file(file)));
         container.healthcheck().ifPresent(check -> healthcheck(fields, check));
         privileges(fields, container.privileges());
         access(fields, container.access());

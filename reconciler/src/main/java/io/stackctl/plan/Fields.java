@@ -15,7 +15,7 @@ final class Fields {
      * One value. {@code name} is the last part of its path, such as a variable name, and is used to guess whether the
      * value is a secret.
      */
-    record Field(String name, String text, boolean replacesTasks) {}
+    record Field(String name, String text, boolean replacesTasks, FieldId id) {}
 
     private final TreeMap<String, Field> fields = new TreeMap<>();
 
@@ -54,15 +54,23 @@ final class Fields {
         return this;
     }
 
+    Fields addReplacingTasks(FieldId id, String path, String text) {
+        return put(path, path, text, true, id);
+    }
+
     private Fields put(String path, String name, String text, boolean replacesTasks) {
+        return put(path, name, text, replacesTasks, FieldId.OTHER);
+    }
+
+    private Fields put(String path, String name, String text, boolean replacesTasks, FieldId id) {
         if (!text.isEmpty()) {
-            fields.merge(path, new Field(name, text, replacesTasks), Fields::merge);
+            fields.merge(path, new Field(name, text, replacesTasks, id), Fields::merge);
         }
         return this;
     }
 
     private static Field merge(Field first, Field second) {
-        return new Field(first.name(), first.text() + ", " + second.text(), first.replacesTasks());
+        return new Field(first.name(), first.text() + ", " + second.text(), first.replacesTasks(), first.id());
     }
 
     /** Quotes an empty value so that the entry is not omitted. */

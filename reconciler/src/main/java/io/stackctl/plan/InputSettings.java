@@ -76,15 +76,15 @@ public final class InputSettings {
     /** Returns the settings in which the specs differ. A new digest of the same tag counts as {@code build}. */
     static SortedSet<String> changed(ServiceSpec before, ServiceSpec after) {
         var archives = new TreeSet<String>();
-        Stream.of(before, after)
+ Stream.of(before, after)
                 .flatMap(spec -> spec.container().configs().stream())
                 .filter(InputSettings::isArchive)
-                .forEach(file -> archives.add("configs " + file.name()));
+                .forEach(file -> archives.add(file.name()));
         var settings = new TreeSet<String>();
         for (FieldChange field : SpecDiff.between(before, after).fields()) {
-            if (field.path().equals("image")) {
+            if (field.id().equals(FieldId.IMAGE)) {
                 settings.add(tag(before).equals(tag(after)) ? BUILD : "image");
-            } else if (archives.contains(field.path())) {
+            } else if (field.id().kind() == FieldId.Kind.CONFIG && archives.contains(field.id().name())) {
                 settings.add("volumes");
             } else if (!FOLLOW_IMAGE.contains(field.path())) {
                 settings.add(ofField(field.path()));

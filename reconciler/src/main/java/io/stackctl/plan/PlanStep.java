@@ -54,6 +54,6 @@ public sealed interface PlanStep {
     default boolean onlyRestarts() {
         return this instanceof Change change
                 && change.fields().size() == 1
-                && change.fields().getFirst().path().equals(ServiceStartStep.ENDED_TASKS_FIELD);
+                && change.fields().getFirst().id().equals(FieldId.ENDED_TASKS);
     }
 }

@@ -10,8 +10,6 @@ import java.util.Optional;
 
 /** Builds the plan step for a service that the plan starts again, because it was stopped or its tasks have exited. */
 final class ServiceStartStep {
-    /** The pseudo-field that counts the ended tasks. */
-    static final String ENDED_TASKS_FIELD = "ended tasks";
 
     private ServiceStartStep() {}
 
@@ -44,7 +42,7 @@ final class ServiceStartStep {
                         ? List.<FieldChange>of()
                         : SpecDiff.between(running, wanted).fields());
         fields.add(new FieldChange(
-                ENDED_TASKS_FIELD, Optional.of(Integer.toString(ended)), Optional.of("0"), false, false));
+                "ended tasks", Optional.of(Integer.toString(ended)), Optional.of("0"), false, false, FieldId.ENDED_TASKS));
         int before = Math.max(0, TaskCounts.wanted(state, running) - ended);
         return new PlanStep.Change(
                 Subject.of(live), fields, new Effect.Scaled(before, TaskCounts.wanted(state, wanted)));

@@ -64,7 +64,7 @@ public record SpecDiff(List<FieldChange> fields) {
 
     private SpecDiff inPlace() {
         return new SpecDiff(fields.stream()
-                .map(field -> new FieldChange(field.path(), field.before(), field.after(), field.hidden(), false))
+                .map(field -> field.withReplacesTasks(false))
                 .toList());
     }
 
@@ -80,7 +80,7 @@ public record SpecDiff(List<FieldChange> fields) {
                 .orElseGet(() -> new FieldChange(path, hidden, hidden, true, true));
         var changes = new ArrayList<>(fields);
         changes.remove(cause);
-        changes.add(new FieldChange(path, cause.before(), cause.after(), cause.hidden(), true));
+        changes.add(cause.withReplacesTasks(true));
         changes.sort(Comparator.comparing(FieldChange::path));
         return new SpecDiff(changes);
     }
@@ -92,13 +92,14 @@ public record SpecDiff(List<FieldChange> fields) {
         if (old.equals(next)) {
             return Optional.empty();
         }
-        boolean hidden = shouldMask(old) || shouldMask(next);
+        Fields.Field either = old.or(() -> next).orElseThrow();
+boolean hidden = shouldMask(old) || shouldMask(next);
         return Optional.of(new FieldChange(
                 path,
                 old.map(field -> hidden ? FieldChange.HIDDEN : field.text()),
                 next.map(field -> hidden ? FieldChange.HIDDEN : field.text()),
                 hidden,
-                old.or(() -> next).orElseThrow().replacesTasks()));
+                either.replacesTasks(), either.id()));
     }
 
     private static boolean shouldMask(Optional<Fields.Field> field) {

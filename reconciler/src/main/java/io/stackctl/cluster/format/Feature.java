@@ -73,8 +73,6 @@ public enum Feature {
     TMPFS_OPTIONS(13),
     /** A drain moves a project's server whose file has no {@code restart} key. */
     DRAINED_SERVERS(13),
-    /** A manager accepts temporary secrets, configs and uploads for a one-off service, and removes them afterward. */
-    RUN_CONTENTS(13),
     /** New networks are encrypted if a node has a public address, unless their option says {@code false}. */
     DEFAULT_ENCRYPTION(14),
     /** Nodes report where a plain stack's task has data, and its replacement stays with that data. */

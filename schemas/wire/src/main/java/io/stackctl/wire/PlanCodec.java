@@ -1,5 +1,7 @@
 package io.stackctl.wire;
 
+import io.stackctl.plan.FieldId;
+import io.stackctl.wire.proto.FieldKindMessage;
 import io.stackctl.plan.DataLoss;
 import io.stackctl.plan.Drift;
 import io.stackctl.plan.Effect;
@@ -30,6 +32,8 @@ import java.util.Optional;
 
 /** Converts plans to and from messages for clients. The state changes that execute a plan are omitted. */
 public final class PlanCodec {
+    private static final EnumTable<FieldId.Kind, FieldKindMessage> FIELD_KIND = EnumTable.of(FieldId.Kind.class, FieldKindMessage.class, "FIELD_KIND_");
+
     private PlanCodec() {}
 
     public static PlanMessage toMessage(StackPlan plan) {
@@ -236,7 +240,7 @@ public final class PlanCodec {
 
     private static FieldChangeMessage toMessage(FieldChange field) {
         var message = FieldChangeMessage.newBuilder()
-                .setField(field.path())
+                .setField(field.path()).setKind(FIELD_KIND.toMessage(field.id().kind())).setKindName(field.id().name())
                 .setHidden(field.hidden())
                 .setReplacesTasks(field.replacesTasks());
         field.before().ifPresent(message::setBefore);
@@ -244,12 +248,28 @@ public final class PlanCodec {
         return message.build();
     }
 
-    private static FieldChange read(FieldChangeMessage message) {
+    private static FieldChange read(FieldChangeMessage message) throws DecodeException {
         return new FieldChange(
                 message.getField(),
                 Decoding.when(message.hasBefore(), message.getBefore()),
                 Decoding.when(message.hasAfter(), message.getAfter()),
-                message.getHidden(),
-                message.getReplacesTasks());
+                message.getHidden(), message.getReplacesTasks(),
+   message.getKind() == FieldKindMessage.FIELD_KIND_UNSPECIFIED ? idInFormat13(message.getField()) : new FieldId(FIELD_KIND.fromMessage(message.getKind()), message.getKindName()));
+    }
+
+    /** These are the paths that 1.5.0 sends, whatever this version displays. */
+    private static FieldId idInFormat13(String path) {
+        String name = path.substring(path.indexOf(' ') + 1);
+        if (path.startsWith("secrets ")) {
+            return FieldId.secret(name);
+        }
+        if (path.startsWith("configs ")) {
+            return FieldId.config(name);
+        }
+        return switch (path) {
+            case "image" -> FieldId.IMAGE;
+            case "ended tasks" -> FieldId.ENDED_TASKS;
+            default -> FieldId.OTHER;
+        };
     }
 }

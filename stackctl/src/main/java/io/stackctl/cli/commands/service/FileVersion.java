@@ -1,5 +1,6 @@
 package io.stackctl.cli.commands.service;
 
+import io.stackctl.plan.FieldId;
 import io.stackctl.cli.build.ProjectImages;
 import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.Requests;
@@ -100,15 +101,15 @@ final class FileVersion {
 
     /** The service's image after the plan; empty if the plan keeps it. */
     static Optional<String> changedImage(StackPlan plan, String service) {
-        return changedField(plan, service, "image");
+        return changedField(plan, service, FieldId.IMAGE);
     }
 
-    static Optional<String> changedField(StackPlan plan, String service, String path) {
+    static Optional<String> changedField(StackPlan plan, String service, FieldId id) {
         return plan.steps().stream()
                 .filter(step -> step.subject().kind() == ObjectKind.SERVICE
                         && step.subject().name().equals(service))
                 .flatMap(step -> step instanceof PlanStep.Change change ? change.fields().stream() : Stream.empty())
-                .filter(field -> field.path().equals(path))
+                .filter(field -> field.id().equals(id))
                 .flatMap(field -> field.after().stream())
                 .findFirst();
     }

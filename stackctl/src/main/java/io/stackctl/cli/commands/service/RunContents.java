@@ -1,5 +1,6 @@
 package io.stackctl.cli.commands.service;
 
+import io.stackctl.plan.FieldId;
 import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.Requests;
 import io.stackctl.cli.client.connection.ClusterException;
@@ -51,20 +52,20 @@ final class RunContents {
 
     private void addIfChanged(ContentKind kind, String name, Map<String, Bytes> contents, Optional<String> templating) {
         Bytes content = contents.get(name);
-        if (content != null && (deployedVersion(kind, name).isEmpty() || planChanges(kind, name))) {
+        if (content != null && (deployedVersion(kind, name).isEmpty() || planChanges(plan, deployed.name(), kind, name))) {
             changed.add(new Changed(kind, name, content, templating));
         }
     }
 
     /** After a failed release, the service can have another version than the stack, so that only its own step shows the change. */
-    private boolean planChanges(ContentKind kind, String name) {
+    static boolean planChanges(StackPlan plan, String service, ContentKind kind, String name) {
         ObjectKind objectKind = kind == ContentKind.SECRET ? ObjectKind.SECRET : ObjectKind.CONFIG;
         boolean hasNewVersion = plan.steps().stream()
                 .anyMatch(step -> step instanceof PlanStep.NewVersion
                         && step.subject().kind() == objectKind
                         && step.subject().name().equals(name));
         return hasNewVersion
-                || FileVersion.changedField(plan, deployed.name(), kind.noun() + "s " + name)
+                || FileVersion.changedField(plan, service, kind == ContentKind.SECRET ? FieldId.secret(name) : FieldId.config(name))
                         .isPresent();
     }
 

@@ -101,6 +101,6 @@ final class FieldLines {
     }
 
     static FieldChange withValues(FieldChange field, Optional<String> before, Optional<String> after) {
-        return new FieldChange(field.path(), before, after, field.hidden(), field.replacesTasks());
+        return new FieldChange(field.path(), before, after, field.hidden(), field.replacesTasks(), field.id());
     }
 }
