@@ -1,5 +1,6 @@
 package io.stackctl.reconcile;
 
+import org.jspecify.annotations.Nullable;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Network;
 import io.stackctl.cluster.NetworkId;
@@ -39,7 +40,7 @@ final class AddressUsage {
     private final TreeMap<NetworkId, SortedSet<Ipv4Address>> fixedInCurrentSpecs = new TreeMap<>();
 
     /**
-     * The fixed addresses of all stored specs. A rollback, or a deploy that waits for pre-deploy commands, may need
+     * The fixed addresses of all stored specs, and former virtual IPs. A rollback, or a deploy that waits for pre-deploy commands, may need
      * them, so they are allocated last.
      */
     private final TreeMap<NetworkId, SortedSet<Ipv4Address>> fixedInStoredSpecs = new TreeMap<>();
@@ -75,6 +76,7 @@ final class AddressUsage {
             collectFixed(state.spec(service), names, fixedInCurrentSpecs);
         }
         state.specs().forEach(spec -> collectFixed(spec, names, fixedInStoredSpecs));
+state.formerVirtualIps().forEach(former -> former.byNetwork().forEach((name, address) -> addFixed(names.get(name), address, fixedInStoredSpecs)));
         var holders = new TreeSet<ServiceId>();
         for (var id : toLoad) {
             state.tasks()
@@ -96,13 +98,13 @@ final class AddressUsage {
             SortedMap<String, NetworkId> networks,
             SortedMap<NetworkId, SortedSet<Ipv4Address>> into) {
         for (var attachment : spec.networks()) {
-            var network = networks.get(attachment.network());
-            if (network != null) {
-                attachment
-                        .address()
-                        .ifPresent(address -> into.computeIfAbsent(network, _ -> new TreeSet<>())
-                                .add(address));
-            }
+attachment.address().ifPresent(address -> addFixed(networks.get(attachment.network()), address, into));
+        }
+    }
+
+    private static void addFixed(@Nullable NetworkId network, Ipv4Address address, SortedMap<NetworkId, SortedSet<Ipv4Address>> into) {
+        if (network != null) {
+            into.computeIfAbsent(network, _ -> new TreeSet<>()).add(address);
         }
     }
 

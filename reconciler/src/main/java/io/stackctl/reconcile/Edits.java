@@ -1,5 +1,6 @@
 package io.stackctl.reconcile;
 
+import io.stackctl.cluster.FormerVirtualIps;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.ConfigId;
@@ -36,7 +37,8 @@ final class Edits {
     private final TreeSet<ServiceId> servicesWithTaskChanges = new TreeSet<>();
     private final ModifiedKeys<SpecKey, ServiceSpec> specs =
             new ModifiedKeys<>(Change.PutSpec::new, Change.RemoveSpec::new);
-    private final TreeSet<SecretId> secrets = new TreeSet<>();
+    private final ModifiedKeys<ServiceId, FormerVirtualIps> formerVirtualIps = new ModifiedKeys<>((_, former) -> new Change.PutFormerVirtualIps(former), Change.RemoveFormerVirtualIps::new);
+private final TreeSet<SecretId> secrets = new TreeSet<>();
     private final TreeSet<ConfigId> configs = new TreeSet<>();
     private final ModifiedKeys<ServiceId, ServiceLogins> logins =
             new ModifiedKeys<>(Change.PutLogins::new, Change.RemoveLogins::new);
@@ -51,7 +53,7 @@ final class Edits {
                 + services.size()
                 + networks.size()
                 + tasks.size()
-                + specs.size()
+                + specs.size() + formerVirtualIps.size()
                 + secrets.size()
                 + configs.size()
                 + logins.size()
@@ -78,7 +80,9 @@ final class Edits {
             case Change.RemoveTask(var key) -> touch(key);
             case Change.PutSpec(var key, var _) -> specs.add(key);
             case Change.RemoveSpec(var key) -> specs.add(key);
-            case Change.RemoveSecret(var id) -> secrets.add(id);
+            case Change.PutFormerVirtualIps(var former) -> formerVirtualIps.add(former.service());
+case Change.RemoveFormerVirtualIps(var id) -> formerVirtualIps.add(id);
+case Change.RemoveSecret(var id) -> secrets.add(id);
             case Change.RemoveConfig(var id) -> configs.add(id);
             case Change.PutLogins(var credentials) -> logins.add(credentials.service());
             case Change.RemoveLogins(var service) -> logins.add(service);
@@ -122,6 +126,7 @@ final class Edits {
         networks.collect(before.networks(), after.networks(), changes);
         tasks.collect(before.tasks()::get, after.tasks()::get, changes);
         specs.collect(before.specs(), after.specs(), changes);
+formerVirtualIps.collect(before.formerVirtualIps(), after.formerVirtualIps(), changes);
         secrets.forEach(id -> changes.add(new Change.RemoveSecret(id)));
         configs.forEach(id -> changes.add(new Change.RemoveConfig(id)));
         logins.collect(before.logins(), after.logins(), changes);

@@ -269,7 +269,7 @@ public final class Memo {
                 && before.settings() == after.settings()
                 && before.stacks() == after.stacks()
                 && before.services() == after.services()
-                && before.specs() == after.specs()
+                && before.specs() == after.specs() && before.formerVirtualIps() == after.formerVirtualIps()
                 && before.networks() == after.networks()
                 && onlyGainedStandalone(before.secrets(), after.secrets(), StoredSecret::stack)
                 && onlyGainedStandalone(before.configs(), after.configs(), StoredConfig::stack)

@@ -1,5 +1,6 @@
 package io.stackctl.reconcile;
 
+import java.util.List;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.Limits;
 import io.stackctl.cluster.Network;
@@ -28,7 +29,7 @@ import java.util.TreeSet;
 final class UnreferencedObjects {
     private UnreferencedObjects() {}
 
-    /** Removes specs that no service, task or retained stack revision needs. */
+    /** Removes specs and former virtual IPs that no service, task or retained stack revision needs. */
     static void removeSpecs(TickDraft draft) {
         var unused = new ArrayList<SpecKey>();
         var kept = new TreeMap<ServiceId, SortedSet<SpecKey>>();
@@ -39,24 +40,22 @@ final class UnreferencedObjects {
                 unused.add(key);
             }
         });
-        if (unused.isEmpty()) {
+        List<ServiceId> deleted = draft.state().formerVirtualIps().keys().filter(draft::examines).toList();
+if (unused.isEmpty() && deleted.isEmpty()) {
             return;
         }
         var revisions = inRevisions(draft);
         for (var key : unused) {
-            if (!isRetained(revisions, key)) {
+            if (!revisions.contains(key)) {
                 draft.put(new Change.RemoveSpec(key));
             }
         }
-    }
-
-    private static boolean isRetained(SortedSet<SpecKey> inRevisions, SpecKey key) {
-        if (!key.equals(FormerAddresses.recordKey(key.service()))) {
-            return inRevisions.contains(key);
+        for (var id : deleted) {
+            SortedSet<SpecKey> from = revisions.tailSet(new SpecKey(id, SpecVersion.FIRST));
+            if (from.isEmpty() || !from.first().service().equals(id)) {
+                draft.put(new Change.RemoveFormerVirtualIps(id));
+            }
         }
-        return !inRevisions
-                .subSet(new SpecKey(key.service(), SpecVersion.FIRST), key)
-                .isEmpty();
     }
 
     private static SortedSet<SpecKey> inUse(TickDraft draft, ServiceId id) {

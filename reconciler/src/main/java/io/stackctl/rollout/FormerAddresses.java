@@ -1,5 +1,7 @@
 package io.stackctl.rollout;
 
+import io.stackctl.cluster.FormerVirtualIps;
+import java.util.TreeMap;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Network;
@@ -16,39 +18,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * Remembers the virtual IPs of a stack's removed services, for the services that a rollback creates in their place.
- *
- * <p>They are stored as the fixed addresses of one more spec of the removed service. The allocator uses the fixed
- * addresses of stored specs last, and the spec is deleted with the last revision that has the service.
- */
+/** Records and finds the {@link FormerVirtualIps} of a stack's removed services. */
 public final class FormerAddresses {
-    /** No deploy reaches this version. */
-    private static final SpecVersion RECORD_VERSION = new SpecVersion(Long.MAX_VALUE);
-
     private FormerAddresses() {}
 
     /** {@code holder} is the earlier service, if it has not been deleted yet. */
     public record Former(Ipv4Address address, Optional<Service> holder) {}
 
-    public static SpecKey recordKey(ServiceId removed) {
-        return new SpecKey(removed, RECORD_VERSION);
-    }
-
     /** The change that accompanies the deletion of a service; empty if no rollback can bring it back. */
     public static Optional<Change> record(ClusterState state, Service removed) {
-        var attachments = new ArrayList<NetworkAttachment>();
-        removed.addresses()
-                .forEach((id, address) -> state.networks()
-                        .get(id)
-                        .ifPresent(network -> attachments.add(new NetworkAttachment(
-                                network.name(), List.of(), Immutable.emptyMap(), Optional.of(address)))));
-        // The newest revision's spec is retained as long as the record, so a copy keeps no secret or image for longer.
-        return retainedKeys(state, removed)
-                .filter(key -> key.service().equals(removed.id()) && !attachments.isEmpty())
-                .findFirst()
-                .flatMap(state.specs()::get)
-                .map(spec -> new Change.PutSpec(recordKey(removed.id()), spec.withNetworks(attachments)));
+var byNetwork = new TreeMap<String, Ipv4Address>();
+removed.addresses().forEach((id, address) -> state.networks().get(id).ifPresent(network -> byNetwork.putIfAbsent(network.name(), address)));
+boolean canReturn = retainedKeys(state, removed).anyMatch(key -> key.service().equals(removed.id()));
+return canReturn && !byNetwork.isEmpty() ? Optional.of(new Change.PutFormerVirtualIps(new FormerVirtualIps(removed.id(), byNetwork))) : Optional.empty();
     }
 
     /** The address on the network that the latest earlier service of the same name had. It may have been taken since. */
@@ -69,11 +51,7 @@ public final class FormerAddresses {
     }
 
     private static Optional<Ipv4Address> recordedAddress(ClusterState state, ServiceId removed, Network network) {
-        return state.specs().get(recordKey(removed)).stream()
-                .flatMap(spec -> spec.networks().stream())
-                .filter(attachment -> attachment.network().equals(network.name()))
-                .flatMap(attachment -> attachment.address().stream())
-                .findFirst();
+return state.formerVirtualIps().get(removed).map(former -> former.byNetwork().get(network.name()));
     }
 
     /** The specs that the stack's revisions have under the service's name, the newest first. */

@@ -1,0 +1,41 @@
+package io.stackctl.wire;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stackctl.spec.Ipv4Address;
+import io.stackctl.cluster.ServiceId;
+import io.stackctl.cluster.SpecKey;
+import io.stackctl.cluster.SpecVersion;
+import io.stackctl.spec.NetworkAttachment;
+import io.stackctl.cluster.Change;
+import io.stackctl.cluster.FormerVirtualIps;
+import io.stackctl.spec.NewService;
+import io.stackctl.spec.ServiceSpec;
+import io.stackctl.wire.proto.ChangeMessage;
+import io.stackctl.wire.proto.PutSpecMessage;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+/** Typed fields that 1.5.0 encodes as something else. Its managers and agents must read them, and the reverse. */
+class Format13EncodingsTest {
+    private static final ServiceSpec WEB = NewService.of("web", "nginx");
+
+    @Test
+    void formerVirtualIpsAreASpecWithTheHighestVersion() throws DecodeException {
+        var service = new ServiceId("web");
+        var key = KeyCodec.toMessage(new SpecKey(service, new SpecVersion(Long.MAX_VALUE)));
+        var address = new Ipv4Address(0x0a000105);
+        var spec = SpecCodec.toMessage(WEB.withNetworks(List.of(new NetworkAttachment("back", List.of(), new TreeMap<>(), Optional.of(address)))));
+        var stored = ChangeMessage.newBuilder().setPutSpec(PutSpecMessage.newBuilder().setKey(key).setSpec(spec)).build();
+        var put = new Change.PutFormerVirtualIps(new FormerVirtualIps(service, new TreeMap<>(Map.of("back", address))));
+
+        assertThat(ChangeCodec.fromMessage(stored)).isEqualTo(put);
+        PutSpecMessage written = ChangeCodec.toMessage(put).getPutSpec();
+        assertThat(written.getKey()).isEqualTo(key);
+        assertThat(written.getSpec().getNetworksList()).isEqualTo(spec.getNetworksList());
+        assertThat(ChangeCodec.toMessage(new Change.RemoveFormerVirtualIps(service)).getRemoveSpec()).isEqualTo(key);
+    }
+}
