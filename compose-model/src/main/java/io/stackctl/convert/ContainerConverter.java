@@ -1,5 +1,6 @@
 package io.stackctl.convert;
 
+import io.stackctl.option.TmpfsLabels;
 import io.stackctl.compose.Reading;
 import io.stackctl.compose.model.Access;
 import io.stackctl.compose.model.Build;
@@ -44,15 +45,11 @@ final class ContainerConverter {
     }
 
     ContainerSpec convert(Service service) {
-        var converted = mounts.convert(service);
-        var labels = new TreeMap<>(scope.labels(service.labels()));
-        labels.putAll(converted.labels());
         var spec = new ContainerSpec(
                 image(service),
                 command(service.command(), service.hooks(), hasLiteralBraces(service)),
                 naming(service),
-                labels,
-                converted.mounts(),
+                new TreeMap<>(scope.labels(service.labels())), mounts.convert(service),
                 secrets.convert(service.secrets(), file.secrets()),
                 secrets.convert(service.configs(), file.configs()),
                 service.healthcheck().map(ContainerConverter::healthcheck),
@@ -64,9 +61,7 @@ final class ContainerConverter {
                 service.access().pull());
         for (var option : NumberOption.values()) {
             var value = service.access().numbers().get(option.key());
-            spec = value == null ? spec : option.set(spec, value);
-        }
-        return spec;
+            spec = value == null ? spec : option.set(spec, value); } return TmpfsLabels.decode(spec);
     }
 
     private String image(Service service) {

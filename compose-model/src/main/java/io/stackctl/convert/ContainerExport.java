@@ -1,9 +1,9 @@
 package io.stackctl.convert;
 
+import io.stackctl.option.TmpfsLabels;
 import io.stackctl.compose.GoDurations;
 import io.stackctl.compose.model.ImageReference;
 import io.stackctl.option.ContainerOption;
-import io.stackctl.option.LabelSetting;
 import io.stackctl.option.TmpfsOptions;
 import io.stackctl.spec.Command;
 import io.stackctl.spec.ContainerSpec;
@@ -136,12 +136,9 @@ final class ContainerExport {
 
     /** Omits the labels that {@link #mounts} writes as options. */
     private SortedMap<String, String> labels() {
-        var labels = new TreeMap<>(new StackScope(names.stack()).userLabels(spec.labels()));
+        var labels = new TreeMap<>(new StackScope(names.stack()).userLabels(TmpfsLabels.allLabels(spec)));
         for (var mount : spec.mounts()) {
-            if (mount instanceof MountSpec.Tmpfs tmpfs) {
-                TmpfsOptions.of(tmpfs, spec.labels())
-                        .ifPresent(_ -> labels.remove(LabelSetting.TMPFS_OPTIONS.label(tmpfs.target())));
-            }
+if (mount instanceof MountSpec.Tmpfs tmpfs && TmpfsOptions.anyApplies(tmpfs)) { labels.remove(TmpfsLabels.label(tmpfs.target())); }
         }
         return labels;
     }
@@ -189,7 +186,7 @@ final class ContainerExport {
         for (var mount : spec.mounts()) {
             useShortSyntax |= mount instanceof MountSpec.Tmpfs tmpfs
                     && (tmpfs.mode().isPresent()
-                            || TmpfsOptions.of(tmpfs, spec.labels()).isPresent());
+                            || TmpfsOptions.anyApplies(tmpfs));
             if (useShortSyntax && mount instanceof MountSpec.Tmpfs tmpfs) {
                 body.withArray("/tmpfs").add(shortSyntax(tmpfs));
             } else {
@@ -198,8 +195,8 @@ final class ContainerExport {
         }
     }
 
-    private String shortSyntax(MountSpec.Tmpfs tmpfs) {
-        var options = TmpfsOptions.text(tmpfs, spec.labels());
+    private static String shortSyntax(MountSpec.Tmpfs tmpfs) {
+        var options = TmpfsOptions.text(tmpfs);
         return options.isEmpty() ? tmpfs.target() : tmpfs.target() + ":" + options;
     }
 

@@ -7,7 +7,6 @@ import io.stackctl.compose.model.Mount;
 import io.stackctl.compose.model.Service;
 import io.stackctl.compose.model.Volume;
 import io.stackctl.diagnostic.Diagnostics;
-import io.stackctl.option.LabelSetting;
 import io.stackctl.spec.MountSpec;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -32,31 +31,23 @@ final class MountConverter {
         this.diagnostics = diagnostics;
     }
 
-    /** {@code labels} are the container labels that hold the options of the mounts. */
-    record Converted(List<MountSpec> mounts, SortedMap<String, String> labels) {}
-
-    Converted convert(Service service) {
-        List<MountSpec> mounts = new ArrayList<>();
-        SortedMap<String, String> labels = new TreeMap<>();
-        service.mounts().forEach(mount -> mounts.add(convert(mount)));
-        for (TmpfsEntry entry : tmpfsEntries(service)) {
-            String target = entry.mount().target();
-            if (mounts.stream().noneMatch(other -> other.target().equals(target))) {
-                mounts.add(entry.mount());
-                entry.options()
-                        .filter(_ -> reading != Reading.DOCKER_STACK)
-                        .ifPresent(options -> labels.put(LabelSetting.TMPFS_OPTIONS.label(target), options));
-            }
-        }
-        return new Converted(mounts, labels);
-    }
+List<MountSpec> convert(Service service) {
+List<MountSpec> mounts = new ArrayList<>();
+service.mounts().forEach(mount -> mounts.add(convert(mount)));
+for (MountSpec.Tmpfs entry : tmpfsEntries(service)) {
+if (mounts.stream().noneMatch(other -> other.target().equals(entry.target()))) {
+mounts.add(reading == Reading.DOCKER_STACK ? entry.withOptions(List.of()) : entry);
+}
+}
+return mounts;
+}
 
     /** As in Compose, the last entry for a path wins, so that an override file can change its options. */
-    private Collection<TmpfsEntry> tmpfsEntries(Service service) {
-        Map<String, TmpfsEntry> byTarget = new LinkedHashMap<>();
+    private Collection<MountSpec.Tmpfs> tmpfsEntries(Service service) {
+        Map<String, MountSpec.Tmpfs> byTarget = new LinkedHashMap<>();
         for (Located<String> text : service.tmpfs()) {
-            TmpfsEntry entry = TmpfsEntry.parse(text, diagnostics);
-            byTarget.put(entry.mount().target(), entry);
+            MountSpec.Tmpfs entry = TmpfsEntry.parse(text, diagnostics);
+            byTarget.put(entry.target(), entry);
         }
         return byTarget.values();
     }
@@ -85,7 +76,7 @@ final class MountConverter {
                         mount.options()
                                 .tmpfs()
                                 .flatMap(Mount.TmpfsOptions::mode)
-                                .map(Long::intValue));
+                                .map(Long::intValue), List.of());
             case "npipe" -> new MountSpec.NamedPipe(source, mount.target(), mount.readOnly());
             case "volume" -> volume(mount);
             default -> throw new IllegalStateException("a mount of unknown type passed the check: " + mount.type());

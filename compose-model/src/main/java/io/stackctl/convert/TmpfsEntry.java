@@ -12,17 +12,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/**
- * One entry of a service's {@code tmpfs}, written as {@code path} or {@code path:options}.
- *
- * @param options the options that {@code mount} cannot hold
- */
-record TmpfsEntry(MountSpec.Tmpfs mount, Optional<String> options) {
+/** Parses one entry of a service's {@code tmpfs}, written as {@code path} or {@code path:options}. */
+final class TmpfsEntry {
     private static final int OCTAL = 8;
     private static final String SIZE = "size=";
     private static final String MODE = "mode=";
 
-    static TmpfsEntry parse(Located<String> entry, Diagnostics.Collector diagnostics) {
+    private TmpfsEntry() {}
+
+static MountSpec.Tmpfs parse(Located<String> entry, Diagnostics.Collector diagnostics) {
         String[] parts = entry.value().split(":", 2);
         boolean readOnly = false;
         long size = 0;
@@ -47,6 +45,6 @@ record TmpfsEntry(MountSpec.Tmpfs mount, Optional<String> options) {
                                         "correct or remove it; valid examples are `size=64m`, `mode=1777`, `uid=33` and `exec`"));
             }
         }
-        return new TmpfsEntry(new MountSpec.Tmpfs(parts[0], readOnly, size, mode), TmpfsOptions.normalize(others));
+        return new MountSpec.Tmpfs(parts[0], readOnly, size, mode, TmpfsOptions.normalize(others));
     }
 }

@@ -1,5 +1,7 @@
 package io.stackctl.convert;
 
+import io.stackctl.spec.MountSpec;
+import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.compose.ComposeLoader;
@@ -27,8 +29,7 @@ class ServiceValuesTest {
         var without = convert("tmpfs: [/cache]", Reading.PROJECT);
 
         assertThat(with.messages()).isEmpty();
-        assertThat(with.spec().container().labels())
-                .containsEntry("io.stackctl.setting.tmpfs:/cache", "exec,gid=33,uid=33");
+        assertThat(with.spec().container().mounts()).containsExactly(new MountSpec.Tmpfs("/cache", false, 0, Optional.empty(), List.of("exec", "gid=33", "uid=33")));
         assertThat(SpecDiff.between(without.spec(), with.spec()).fields())
                 .extracting(FieldChange::path)
                 .containsExactly("tmpfs /cache");

@@ -59,7 +59,7 @@ class StackConverterTest {
         ServiceSpec web = service("services:\n  web:\n    image: nginx\n    tmpfs: '/run:size=64m,mode=1777'\n");
 
         assertThat(web.container().mounts())
-                .containsExactly(new MountSpec.Tmpfs("/run", false, 64L << 20, Optional.of(01777)));
+                .containsExactly(new MountSpec.Tmpfs("/run", false, 64L << 20, Optional.of(01777), List.of()));
     }
 
     @Test

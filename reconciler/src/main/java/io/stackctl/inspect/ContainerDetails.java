@@ -1,5 +1,6 @@
 package io.stackctl.inspect;
 
+import io.stackctl.option.TmpfsLabels;
 import static io.stackctl.template.Shape.Struct.EMPTY;
 
 import io.stackctl.option.NumberOption;
@@ -115,7 +116,7 @@ public final class ContainerDetails {
 
     static final JsonType<SpecDetails.View> CONTAINER = new JsonType<SpecDetails.View>()
             .text("Image", view -> view.container().image())
-            .pairs("Labels", view -> view.container().labels())
+            .pairs("Labels", view -> TmpfsLabels.allLabels(view.container()))
             .inline(COMMAND, view -> view.container().command())
             .inline(NAMING, view -> view.container().naming())
             .optionalText("StopSignal", view -> view.container().stopSignal())

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/** The value of {@link LabelSetting#TMPFS_OPTIONS}: the mount options that {@link MountSpec.Tmpfs} cannot hold. */
+/** The rules for {@link MountSpec.Tmpfs#options}. */
 public final class TmpfsOptions {
     /**
      * The engine's options that affect only the new file system. It also accepts {@code bind}, {@code remount} and the
@@ -31,27 +31,27 @@ public final class TmpfsOptions {
     }
 
     /**
-     * Returns one text for all lists with the same effect, so that reordering them replaces no task. Of two options that
+     * Returns one list for all lists with the same effect, so that reordering them replaces no task. Of two options that
      * contradict each other, the last wins. Defaults and unsupported options are omitted.
      */
-    public static Optional<String> normalize(List<String> options) {
+    public static List<String> normalize(List<String> options) {
         var bySubject = new TreeMap<String, String>();
         options.stream().filter(TmpfsOptions::isSupported).forEach(option -> bySubject.put(subject(option), option));
         bySubject.values().removeIf(ENGINE_DEFAULTS::contains);
-        return Optional.of(String.join(",", bySubject.values())).filter(text -> !text.isEmpty());
+        return List.copyOf(bySubject.values());
     }
 
     private static String subject(String option) {
         return option.equals("async") ? "sync" : option.replaceAll("^no|=.*", "");
     }
 
-    /** The supported options that a container's labels give to the mount. */
-    public static Optional<String> of(MountSpec.Tmpfs mount, Map<String, String> labels) {
-        return LabelSetting.TMPFS_OPTIONS.value(labels, mount.target()).flatMap(text -> normalize(split(text)));
+    /** Whether any of the mount's options has an effect. */
+    public static boolean anyApplies(MountSpec.Tmpfs mount) {
+        return !normalize(mount.options()).isEmpty();
     }
 
     /** All options of the mount, as both Compose and the engine write them. */
-    public static String text(MountSpec.Tmpfs mount, Map<String, String> labels) {
+    public static String text(MountSpec.Tmpfs mount) {
         var options = new ArrayList<String>();
         if (mount.sizeBytes() > 0) {
             options.add("size=" + mount.sizeBytes());
@@ -60,7 +60,7 @@ public final class TmpfsOptions {
         if (mount.readOnly()) {
             options.add("ro");
         }
-        of(mount, labels).ifPresent(options::add);
+        options.addAll(normalize(mount.options()));
         return String.join(",", options);
     }
 }

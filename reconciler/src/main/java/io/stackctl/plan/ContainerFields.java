@@ -1,7 +1,6 @@
 package io.stackctl.plan;
 
 import io.stackctl.option.ContainerOption;
-import io.stackctl.option.LabelSetting;
 import io.stackctl.spec.Command;
 import io.stackctl.spec.ContainerSpec;
 import io.stackctl.spec.DeviceRequest;
@@ -26,16 +25,15 @@ final class ContainerFields {
     static void add(Fields fields, ContainerSpec container) {
         fields.addReplacingTasks(FieldId.IMAGE, "image", container.image())
                 .addReplacingTasks("pull_policy", container.pull().name().toLowerCase(Locale.ROOT))
-                .addReplacingTasks("labels", ordinaryLabels(container))
+                .addReplacingTasks("labels", container.labels())
                 .addReplacingTasks("stop_signal", container.stopSignal())
                 .addReplacingTasks("stop_grace_period", Fields.duration(container.stopGrace()));
         command(fields, container.command());
         naming(fields, container.naming());
         container.mounts().forEach(mount -> fields.addReplacingTasks("volumes " + mount.target(), mount(mount)));
-        container
-                .labels()
-                .forEach((label, value) ->
-                        LabelSetting.fieldName(label).ifPresent(name -> fields.addReplacingTasks(name, value)));
+for (MountSpec mount : container.mounts()) {
+if (mount instanceof MountSpec.Tmpfs tmpfs) { fields.addReplacingTasks("tmpfs " + tmpfs.target(), String.join(",", tmpfs.options())); }
+}
         container.secrets().forEach(file -> fields.addReplacingTasks(FieldId.secret(file.name()), "secrets " + file.name(), file(file)));
         container.configs().forEach(file -> fields.addReplacingTasks(FieldId.config(file.name()), "configs " + file.name(), file(file)));
         container.healthcheck().ifPresent(check -> healthcheck(fields, check));
@@ -46,12 +44,6 @@ final class ContainerFields {
                 .logDriver()
                 .ifPresent(driver -> fields.addReplacingTasks("logging.driver", driver.name())
                         .addReplacingTasks("logging.options", driver.options()));
-    }
-
-    private static SortedMap<String, String> ordinaryLabels(ContainerSpec container) {
-        var labels = new TreeMap<>(container.labels());
-        labels.keySet().removeIf(label -> LabelSetting.ofLabel(label).isPresent());
-        return labels;
     }
 
     private static void command(Fields fields, Command command) {

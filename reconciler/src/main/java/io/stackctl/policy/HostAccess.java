@@ -1,6 +1,6 @@
 package io.stackctl.policy;
 
-import io.stackctl.option.LabelSetting;
+import io.stackctl.option.TmpfsLabels;
 import io.stackctl.option.TmpfsOptions;
 import io.stackctl.policy.Permission.Kind;
 import io.stackctl.spec.Hooks;
@@ -60,7 +60,7 @@ final class HostAccess {
         access.check(container.privileges());
         access.check(container.access());
         container.mounts().forEach(access::check);
-        container.labels().forEach(access::checkSetting);
+        TmpfsLabels.allLabels(container).forEach(access::checkSetting);
         hooksByComposeKey(container.command().hooks()).forEach((key, hooks) -> {
             if (hooks.stream().anyMatch(Hooks.Hook::privileged)) {
                 access.add(key, "", Kind.PRIVILEGED, "");
@@ -120,19 +120,10 @@ final class HostAccess {
 
     /** Refuses a setting or value that this version does not know, because a newer node might apply it. */
     private void checkSetting(String label, String value) {
-        if (LabelSetting.isReserved(label)
-                && LabelSetting.ofLabel(label)
-                        .filter(setting -> isHarmless(setting, value))
-                        .isEmpty()) {
+// Even `suid` and `dev` allow a tmpfs only what the container's root file system already allows.
+if (TmpfsLabels.isUnknownSetting(label, value)) {
             add("labels", label, Kind.LABEL, label + "=" + value);
         }
-    }
-
-    private static boolean isHarmless(LabelSetting setting, String value) {
-        return switch (setting) {
-            // Even `suid` and `dev` allow only what the container's root file system already allows.
-            case TMPFS_OPTIONS -> TmpfsOptions.split(value).stream().allMatch(TmpfsOptions::isSupported);
-        };
     }
 
     private void check(Privileges privileges) {

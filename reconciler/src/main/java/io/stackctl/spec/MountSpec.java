@@ -1,5 +1,6 @@
 package io.stackctl.spec;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -105,8 +106,20 @@ public sealed interface MountSpec {
         }
     }
 
-    /** An in-memory file system. {@code sizeBytes} is 0 for no limit, and {@code mode} is the file mode of its root. */
-    record Tmpfs(String target, boolean readOnly, long sizeBytes, Optional<Integer> mode) implements MountSpec {}
+    /**
+     * A file system in memory.
+     *
+     * @param options further mount options, such as {@code uid=33}. Any client can write them, so a node applies only those that it supports
+     */
+    record Tmpfs(String target, boolean readOnly, long sizeBytes, Optional<Integer> mode, List<String> options) implements MountSpec {
+        public Tmpfs {
+            options = List.copyOf(options);
+        }
+
+        public Tmpfs withOptions(List<String> others) {
+            return new Tmpfs(target, readOnly, sizeBytes, mode, others);
+        }
+    }
 
     /** A named pipe, on Windows nodes. */
     record NamedPipe(String source, String target, boolean readOnly) implements MountSpec {}

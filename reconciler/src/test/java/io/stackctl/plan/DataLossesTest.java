@@ -71,7 +71,7 @@ class DataLossesTest {
     void aMountInsideAVolumeHidesItsFilesUnlessItShowsTheSameDirectory() {
         running(stack(service("db", DATA)), "data");
 
-        var tmpfs = new MountSpec.Tmpfs("/data/uploads", false, 0, Optional.empty());
+        var tmpfs = new MountSpec.Tmpfs("/data/uploads", false, 0, Optional.empty(), List.of());
         assertThat(deploys.accepted(stack(service("db", DATA, tmpfs)), Deploys.PRUNE)
                         .dataLoss())
                 .singleElement()

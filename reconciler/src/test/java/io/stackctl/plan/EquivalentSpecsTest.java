@@ -146,7 +146,7 @@ class EquivalentSpecsTest {
     private static ServiceSpec mounts(String... targets) {
         return WEB.withContainer(WEB.container()
                 .withMounts(Stream.of(targets)
-                        .<MountSpec>map(target -> new MountSpec.Tmpfs(target, false, 0, Optional.empty()))
+                        .<MountSpec>map(target -> new MountSpec.Tmpfs(target, false, 0, Optional.empty(), List.of()))
                         .toList()));
     }
 

@@ -98,7 +98,7 @@ class SpecPolicyTest {
                                         "addr=10.0.0.1,nolock",
                                         "device",
                                         ":/export"),
-                                new MountSpec.Tmpfs("/tmp", false, 0, Optional.empty())))
+                                new MountSpec.Tmpfs("/tmp", false, 0, Optional.empty(), List.of())))
                 .withNetworks(
                         List.of(PolicyExamples.attachment("shop_default"), PolicyExamples.attachment("shop_new")));
         var changes = new ArrayList<>(put("shop", spec));

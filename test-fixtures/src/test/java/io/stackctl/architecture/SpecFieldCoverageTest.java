@@ -75,7 +75,7 @@ class SpecFieldCoverageTest {
 
     @Test
     void everyComponentIsInDockersJsonOrReportedAsOmitted() {
-        assertThat(unreadBy("ContainerDetails", "SpecDetails", "RequestOmissions"))
+        assertThat(unreadBy("ContainerDetails", "SpecDetails", "RequestOmissions", "TmpfsLabels"))
                 // These belong to a part that is reported as a whole.
                 .filteredOn(
                         component -> !component.matches("(Dependencies|Device|DeviceRequest|Hook|Lease|Schedule)\\..*"))
@@ -85,7 +85,7 @@ class SpecFieldCoverageTest {
 
     @Test
     void exportWritesEveryComponent() {
-        assertThat(unreadBy("ContainerExport", "DeployExport", "HooksExport", "ServiceExport", "VolumeExport"))
+        assertThat(unreadBy("ContainerExport", "DeployExport", "HooksExport", "ServiceExport", "VolumeExport", "TmpfsOptions"))
                 // Compose files do not set these.
                 .containsExactly(
                         "FileReference.version",

@@ -2,7 +2,6 @@ package io.stackctl.corpus;
 
 import io.stackctl.convert.FileContent;
 import io.stackctl.convert.StackConverter;
-import io.stackctl.option.LabelSetting;
 import io.stackctl.spec.ConfigSpec;
 import io.stackctl.spec.ContainerSpec;
 import io.stackctl.spec.FileReference;
@@ -82,9 +81,7 @@ final class SpecFacts {
         ContainerSpec container = service.container();
         put(prefix + "labels", service.labels());
         put(prefix + "image", container.image());
-        var labels = new TreeMap<>(container.labels());
-        leftOut.forEach(target -> labels.remove(LabelSetting.TMPFS_OPTIONS.label(target)));
-        put(prefix + "container labels", labels);
+        put(prefix + "container labels", container.labels());
         process(prefix, container);
         put(prefix + "hostname", container.naming().hostname().orElse(""));
         put(

@@ -69,8 +69,6 @@ public enum Feature {
 
     /** A node records whose writes a copy of a volume has taken over, and names the copies that it deletes at once. */
     COPY_LINEAGE(13),
-    /** A node applies the tmpfs options that a container's labels hold. */
-    TMPFS_OPTIONS(13),
     /** A drain moves a project's server whose file has no {@code restart} key. */
     DRAINED_SERVERS(13),
     /** New networks are encrypted if a node has a public address, unless their option says {@code false}. */

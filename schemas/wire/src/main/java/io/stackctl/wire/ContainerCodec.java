@@ -1,5 +1,6 @@
 package io.stackctl.wire;
 
+import io.stackctl.option.TmpfsLabels;
 import io.stackctl.spec.Command;
 import io.stackctl.spec.ContainerSpec;
 import io.stackctl.spec.ContainerSpec.PullPolicy;
@@ -28,7 +29,7 @@ final class ContainerCodec {
                 .setImage(spec.image())
                 .setCommand(command(spec.command()))
                 .setNaming(naming(spec.naming()))
-                .addAllLabels(Pairs.toMessages(spec.labels()))
+                .addAllLabels(Pairs.toMessages(TmpfsLabels.allLabels(spec)))
                 .setStopGrace(Scalars.toMessage(spec.stopGrace()))
                 .setPrivileges(privileges(spec.privileges()))
                 .setPull(pull(spec.pull()));
@@ -49,7 +50,7 @@ final class ContainerCodec {
     }
 
     static ContainerSpec read(ContainerSpecMessage message) throws DecodeException {
-        return new ContainerSpec(
+        return TmpfsLabels.decode(new ContainerSpec(
                 message.getImage(),
                 command(message.getCommand()),
                 naming(message.getNaming()),
@@ -63,7 +64,7 @@ final class ContainerCodec {
                 privileges(message.getPrivileges()),
                 message.hasAccess() ? NodeAccessCodec.read(message.getAccess()) : NodeAccess.NONE,
                 Decoding.when(message.hasLogDriver(), message.getLogDriver(), ContainerCodec::logDriver),
-                pull(message.getPull()));
+                pull(message.getPull())));
     }
 
     private static PullPolicyMessage pull(PullPolicy policy) {

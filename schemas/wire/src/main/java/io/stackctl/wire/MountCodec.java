@@ -1,5 +1,6 @@
 package io.stackctl.wire;
 
+import java.util.List;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.wire.proto.BindMessage;
 import io.stackctl.wire.proto.MountSpecMessage;
@@ -103,6 +104,6 @@ final class MountCodec {
                 message.getTarget(),
                 message.getReadOnly(),
                 message.getSizeBytes(),
-                Decoding.when(message.hasMode(), message.getMode()));
+                Decoding.when(message.hasMode(), message.getMode()), List.of());
     }
 }

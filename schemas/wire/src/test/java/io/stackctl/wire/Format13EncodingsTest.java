@@ -1,5 +1,6 @@
 package io.stackctl.wire;
 
+import io.stackctl.spec.MountSpec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.spec.Ipv4Address;
@@ -38,4 +39,18 @@ class Format13EncodingsTest {
         assertThat(written.getSpec().getNetworksList()).isEqualTo(spec.getNetworksList());
         assertThat(ChangeCodec.toMessage(new Change.RemoveFormerVirtualIps(service)).getRemoveSpec()).isEqualTo(key);
     }
+
+@Test
+void theOptionsOfATmpfsAreAContainerLabel() throws DecodeException {
+var tmpfs = new MountSpec.Tmpfs("/cache", false, 0, Optional.empty(), List.of());
+var orphan = Map.of("io.stackctl.setting.tmpfs:/other", "exec");
+var container = WEB.container().withLabels(new TreeMap<>(orphan));
+var labels = new TreeMap<>(orphan);
+labels.put("io.stackctl.setting.tmpfs:/cache", "uid=33,rbind");
+var stored = ContainerCodec.toMessage(container.withMounts(List.of(tmpfs))).toBuilder().clearLabels().addAllLabels(Pairs.toMessages(labels)).build();
+var typed = container.withMounts(List.of(tmpfs.withOptions(List.of("uid=33", "rbind"))));
+
+assertThat(ContainerCodec.read(stored)).isEqualTo(typed);
+assertThat(ContainerCodec.toMessage(typed)).isEqualTo(stored);
+}
 }

@@ -1,6 +1,6 @@
 package io.stackctl.cli.flags;
 
-import io.stackctl.option.LabelSetting;
+import io.stackctl.option.TmpfsLabels;
 import io.stackctl.spec.Command;
 import io.stackctl.spec.ContainerSpec;
 import io.stackctl.spec.FileReference;
@@ -41,7 +41,9 @@ final class ContainerDraft {
     final TreeMap<String, String> logOptions;
     private final ContainerSpec original;
 
-    ContainerDraft(ContainerSpec spec) {
+    /** Flags edit the options of a tmpfs as a label. */
+ContainerDraft(ContainerSpec container) {
+ContainerSpec spec = TmpfsLabels.encode(container);
         original = spec;
         image = spec.image();
         var command = spec.command();
@@ -76,7 +78,7 @@ final class ContainerDraft {
         secrets.sort(FILE_ORDER);
         configs.sort(FILE_ORDER);
         boolean hasLogConfig = !logDriver.isEmpty() || !logOptions.isEmpty();
-        return new ContainerSpec(
+        return TmpfsLabels.decode(new ContainerSpec(
                 image,
                 new Command(
                         entrypoint,
@@ -100,16 +102,16 @@ final class ContainerDraft {
                 privileges.privileges(),
                 original.access(),
                 hasLogConfig ? Optional.of(new LogDriver(logDriver, logOptions)) : Optional.empty(),
-                original.pull());
+                original.pull()));
     }
 
-    /** Omits the options of a removed tmpfs, which would otherwise restrict placement and apply to a later mount. */
+    /** Omits the options of a removed tmpfs, which would otherwise apply to a later mount. */
     private SortedMap<String, String> labels() {
         var kept = new TreeMap<>(labels);
         original.mounts().stream()
                 .map(MountSpec::target)
                 .filter(target -> !(mounts.get(target) instanceof MountSpec.Tmpfs))
-                .forEach(target -> kept.remove(LabelSetting.TMPFS_OPTIONS.label(target)));
+                .forEach(target -> kept.remove(TmpfsLabels.label(target)));
         return kept;
     }
 

@@ -1,10 +1,10 @@
 package io.stackctl.cli.flags;
 
+import io.stackctl.option.TmpfsLabels;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stackctl.convert.NewService;
-import io.stackctl.option.LabelSetting;
 import io.stackctl.spec.FileReference;
 import io.stackctl.spec.Healthcheck;
 import io.stackctl.spec.Mode;
@@ -101,7 +101,7 @@ class ServiceFlagsTest {
                 "type=tmpfs,target=/tmp,tmpfs-size=64m,tmpfs-mode=1777");
         assertThat(spec.container().mounts())
                 .contains(new MountSpec.Bind("/data", "/in", true, Optional.of("rslave"), false))
-                .contains(new MountSpec.Tmpfs("/tmp", false, 64L << 20, Optional.of(01777)));
+                .contains(new MountSpec.Tmpfs("/tmp", false, 64L << 20, Optional.of(01777), List.of()));
         var volume = (MountSpec.Volume) spec.container().mounts().stream()
                 .filter(mount -> mount.target().equals("/vol"))
                 .findFirst()
@@ -114,12 +114,11 @@ class ServiceFlagsTest {
 
     @Test
     void theOptionsOfATmpfsLastAsLongAsItsPathHasOne() throws FlagException {
-        String label = LabelSetting.TMPFS_OPTIONS.label("/cache");
+        String label = TmpfsLabels.label("/cache");
         var spec = create("--mount", "type=tmpfs,target=/cache", "--container-label", label + "=uid=33");
         assertThat(update(spec, "--mount-add", "type=tmpfs,target=/cache,tmpfs-size=1m")
-                        .container()
-                        .labels())
-                .containsEntry(label, "uid=33");
+                        .container().mounts()).containsExactly(new MountSpec.Tmpfs("/cache", false, 1L << 20, Optional.empty(), List.of("uid=33")));
+assertThat(update(spec, "--container-label-rm", label).container().mounts()).containsExactly(new MountSpec.Tmpfs("/cache", false, 0, Optional.empty(), List.of()));
         assertThat(update(spec, "--mount-rm", "/cache").container().labels()).doesNotContainKey(label);
         assertThat(update(spec, "--mount-add", "source=cache,target=/cache")
                         .container()

@@ -50,7 +50,7 @@ final class SpecValues {
             new MountSpec.Bind("/host", "/data", true, NONE, false),
             new MountSpec.Volume(Optional.of("a_data"), "/data", false, false, NONE, EMPTY, Optional.empty()),
             new MountSpec.Driver("local", EMPTY),
-            new MountSpec.Tmpfs("/data", false, 0, Optional.empty()),
+            new MountSpec.Tmpfs("/data", false, 0, Optional.empty(), List.of()),
             new MountSpec.NamedPipe("/pipe", "/data", false),
             new FileReference("one", Optional.empty(), "/file", "0", "0", 0444),
             new Healthcheck(
@@ -240,6 +240,7 @@ final class SpecValues {
         add("container.mounts.Volume.driver.name", List.of("local", "plugin"));
         add("container.mounts.Tmpfs.sizeBytes", List.of(0L, 4096L));
         add("container.mounts.Tmpfs.mode", optional(0700));
+add("container.mounts.Tmpfs.options", list("uid=33"));
         add("container.{secrets,configs}", list(sample(FileReference.class)));
         add("container.{secrets,configs}.{name,target}", List.of("one", "two"));
         add("container.{secrets,configs}.{uid,gid}", List.of("0", "1000"));

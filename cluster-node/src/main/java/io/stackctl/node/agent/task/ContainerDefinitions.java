@@ -9,7 +9,6 @@ import io.stackctl.node.docker.Labels;
 import io.stackctl.node.docker.Owner;
 import io.stackctl.node.docker.ResolverDefaults;
 import io.stackctl.node.docker.RuntimeFailure;
-import io.stackctl.option.LabelSetting;
 import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.MountSpec;
@@ -54,7 +53,7 @@ public final class ContainerDefinitions {
                 Labels.containerName(task),
                 task.key().task().value(),
                 spec,
-                labels(task, owner, template),
+                Labels.of(task, owner),
                 environment(task, template),
                 hostname.isPresent()
                         ? Optional.of(template.expand(hostname.get()))
@@ -62,19 +61,6 @@ public final class ContainerDefinitions {
                 mounts(task, template),
                 files,
                 networking(task, networks));
-    }
-
-    /** The options of a tmpfs are found by its target, so they must follow a target that is a template. */
-    private static SortedMap<String, String> labels(TaskAssignment task, Owner owner, TaskTemplate template)
-            throws RuntimeFailure {
-        var labels = new TreeMap<>(Labels.of(task, owner));
-        for (var mount : task.spec().container().mounts()) {
-            var options = labels.remove(LabelSetting.TMPFS_OPTIONS.label(mount.target()));
-            if (options != null) {
-                labels.put(LabelSetting.TMPFS_OPTIONS.label(template.expand(mount.target())), options);
-            }
-        }
-        return labels;
     }
 
     /** Returns the spec's variables plus the generic resources that the scheduler reserved. */
@@ -131,7 +117,7 @@ public final class ContainerDefinitions {
                                         expand(volume.driver().get().options(), template)))
                                 : volume.driver());
             case MountSpec.Tmpfs tmpfs ->
-                new MountSpec.Tmpfs(target, tmpfs.readOnly(), tmpfs.sizeBytes(), tmpfs.mode());
+                new MountSpec.Tmpfs(target, tmpfs.readOnly(), tmpfs.sizeBytes(), tmpfs.mode(), tmpfs.options());
             case MountSpec.NamedPipe pipe ->
                 new MountSpec.NamedPipe(template.expand(pipe.source()), target, pipe.readOnly());
         };

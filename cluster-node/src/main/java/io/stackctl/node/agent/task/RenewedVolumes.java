@@ -1,5 +1,6 @@
 package io.stackctl.node.agent.task;
 
+import io.stackctl.option.TmpfsLabels;
 import io.stackctl.node.agent.volume.VolumeDirectory;
 import io.stackctl.node.docker.EngineVolumes.Volume;
 import io.stackctl.node.docker.RuntimeFailure;
@@ -53,7 +54,7 @@ final class RenewedVolumes {
         parts.addAll(container.command().arguments());
         parts.addAll(new TreeSet<>(container.command().environment()));
         parts.add(container.command().user().orElse(""));
-        container.labels().forEach((key, value) -> parts.add(key + "=" + value));
+        TmpfsLabels.allLabels(container).forEach((key, value) -> parts.add(key + "=" + value));
         Stream.concat(container.secrets().stream(), container.configs().stream())
                 .map(file -> file.target() + "="
                         + file.version().map(version -> version.value()).orElse(file.name()))

@@ -23,7 +23,7 @@ final class MountRequest {
                 case MountSpec.Bind bind ->
                     bind(host, mounts, bind, selinux ? relabeling(definition.spec(), bind) : Optional.empty());
                 case MountSpec.Volume volume -> volume(mounts, volume);
-                case MountSpec.Tmpfs tmpfs -> tmpfs(host, mounts, tmpfs, definition.labels());
+                case MountSpec.Tmpfs tmpfs -> tmpfs(host, mounts, tmpfs);
                 case MountSpec.NamedPipe pipe -> mount(mounts, "npipe", pipe).put("Source", pipe.source());
             }
         }
@@ -106,9 +106,9 @@ final class MountRequest {
     }
 
     /** Only {@code HostConfig.Tmpfs}, which Compose also uses, accepts options such as {@code uid}. */
-    private static void tmpfs(ObjectNode host, ArrayNode mounts, MountSpec.Tmpfs tmpfs, Map<String, String> labels) {
-        if (TmpfsOptions.of(tmpfs, labels).isPresent()) {
-            host.withObjectProperty("Tmpfs").put(tmpfs.target(), TmpfsOptions.text(tmpfs, labels));
+    private static void tmpfs(ObjectNode host, ArrayNode mounts, MountSpec.Tmpfs tmpfs) {
+        if (TmpfsOptions.anyApplies(tmpfs)) {
+            host.withObjectProperty("Tmpfs").put(tmpfs.target(), TmpfsOptions.text(tmpfs));
             return;
         }
         var options = mount(mounts, "tmpfs", tmpfs).putObject("TmpfsOptions");

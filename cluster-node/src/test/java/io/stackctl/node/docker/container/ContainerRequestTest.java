@@ -115,7 +115,7 @@ class ContainerRequestTest {
                         Optional.of("sub/folder"),
                         Immutable.sorted(Map.of("k", "v")),
                         Optional.of(new MountSpec.Driver("nfs", Immutable.sorted(Map.of("o", "ro"))))),
-                new MountSpec.Tmpfs("/d", false, 1024, Optional.of(01777)));
+                new MountSpec.Tmpfs("/d", false, 1024, Optional.of(01777), List.of()));
         var order = new ContainerDefinition(
                 Labels.containerName(task),
                 "t1",
@@ -232,9 +232,9 @@ class ContainerRequestTest {
     @Test
     void aTmpfsGetsItsSupportedOptionsEvenIfItsTargetIsATemplate() throws RuntimeFailure {
         var task = AssignmentBuilder.task("t1")
-                .mount(new MountSpec.Tmpfs("/{{.Task.ID}}", true, 1024, Optional.of(0700)))
-                .mount(new MountSpec.Tmpfs("/plain", false, 0, Optional.empty()))
-                .label("io.stackctl.setting.tmpfs:/{{.Task.ID}}", "uid=33,rbind,exec")
+                .mount(new MountSpec.Tmpfs("/{{.Task.ID}}", true, 1024, Optional.of(0700), List.of("uid=33", "rbind", "exec")))
+                .mount(new MountSpec.Tmpfs("/plain", false, 0, Optional.empty(), List.of()))
+                
                 .build();
         var template = new TaskTemplate(task, OWNER.node(), () -> new FakeRuntime(OWNER).describe());
 

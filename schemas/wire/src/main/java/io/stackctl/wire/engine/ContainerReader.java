@@ -1,5 +1,6 @@
 package io.stackctl.wire.engine;
 
+import io.stackctl.option.TmpfsLabels;
 import io.stackctl.option.NumberOption;
 import io.stackctl.spec.Command;
 import io.stackctl.spec.ContainerSpec;
@@ -61,9 +62,7 @@ final class ContainerReader {
                 throw new SpecException(
                         "ContainerSpec: invalid " + option.engineField() + " " + value + ": " + problem.get());
             }
-            spec = value == 0 ? spec : option.set(spec, value);
-        }
-        return spec;
+            spec = value == 0 ? spec : option.set(spec, value); } return TmpfsLabels.decode(spec);
     }
 
     private Command command(RequestObject container) throws SpecException {
