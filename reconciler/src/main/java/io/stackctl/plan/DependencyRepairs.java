@@ -25,31 +25,17 @@ import java.util.stream.Stream;
 
 /**
  * The failing dependencies that a release updates before its pre-deploy commands, which could not succeed otherwise.
- * The plan chooses them and records them in a label of each command's job, so the release does what the plan announced,
+ * The plan chooses them and records them in the spec of each command's job, so the release does what the plan announced,
  * even if a crashing task happens to be up later.
  */
 final class DependencyRepairs {
-    /** The full names of the services, separated by commas. */
-    private static final String LABEL = "io.stackctl.repairs";
-
     private DependencyRepairs() {}
 
     /** The full names of the services that the waiting release repairs. */
     static SortedSet<String> recorded(Release release) {
         return release.jobs()
-                .flatMap(job ->
-                        Stream.ofNullable(release.cluster().spec(job).labels().get(LABEL)))
-                .flatMap(names -> Stream.of(names.split(",", -1)))
+.flatMap(job -> release.cluster().spec(job).repairs().stream())
                 .collect(Collectors.toCollection(TreeSet::new));
-    }
-
-    static ServiceSpec recordIn(ServiceSpec job, Collection<String> services) {
-        if (services.isEmpty()) {
-            return job;
-        }
-        var labels = new TreeMap<>(job.labels());
-        labels.put(LABEL, String.join(",", services));
-        return job.withLabels(labels);
     }
 
     /** Whether the service is failing, and the release replaces its tasks. A new service goes first in any case. */

@@ -93,7 +93,7 @@ final class PreDeploys {
             var source = planned.spec();
             var command = RunOnce.arguments(source.container().command(), source.preDeploy());
             var once = RunOnce.like(source, freeName(source.name(), taken), command, new Mode.ReplicatedJob(1, 1));
-            var spec = DependencyRepairs.recordIn(once, repairs)
+            var spec = once.withRepairs(List.copyOf(repairs))
                     .withDependencies(dependencies.awaitedBy(planned.after().spec()));
             var job = draft.newService(
                             draft.newKey(), spec, ServiceTransition.of(draft).newRollout(spec))

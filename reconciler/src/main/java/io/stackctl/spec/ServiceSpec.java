@@ -18,6 +18,7 @@ import java.util.SortedMap;
  *     deploy changes nothing until it has succeeded. Empty for none
  * @param schedule when its tasks run; empty to run continuously or, for a job, once
  * @param submitted how an Engine API client wrote the spec; ignored when specs are compared
+ * @param repairs for the job of a pre-deploy command, the full names of the failing services that its release updates first
  */
 public record ServiceSpec(
         String name,
@@ -37,7 +38,7 @@ public record ServiceSpec(
         long forceUpdate,
         List<String> preDeploy,
         Optional<Schedule> schedule,
-        SubmittedForm submitted) {
+        SubmittedForm submitted, List<String> repairs) {
     /** Other services of the stack, by short name, that should be up before this one. */
     public record Dependencies(SortedMap<String, Condition> on) {
         public Dependencies {
@@ -60,6 +61,7 @@ public record ServiceSpec(
         networks = List.copyOf(networks);
         ports = List.copyOf(ports);
         preDeploy = List.copyOf(preDeploy);
+repairs = List.copyOf(repairs);
     }
 
     /** Creates a spec without a pre-deploy command or a schedule. */
@@ -97,7 +99,7 @@ public record ServiceSpec(
                 forceUpdate,
                 List.of(),
                 Optional.empty(),
-                SubmittedForm.NONE);
+                SubmittedForm.NONE, List.of());
     }
 
     /**
@@ -203,4 +205,8 @@ public record ServiceSpec(
     public ServiceSpec withSubmitted(SubmittedForm form) {
         return ServiceSpecCopy.of(this).submitted(form).build();
     }
+
+public ServiceSpec withRepairs(List<String> services) {
+return ServiceSpecCopy.of(this).repairs(services).build();
+}
 }

@@ -79,8 +79,8 @@ class SpecFieldCoverageTest {
                 // These belong to a part that is reported as a whole.
                 .filteredOn(
                         component -> !component.matches("(Dependencies|Device|DeviceRequest|Hook|Lease|Schedule)\\..*"))
-                // The servers are read through Naming.validServers.
-                .containsExactly("Naming.servers", "ServiceSpec.submitted");
+                // The servers are read through Naming.validServers. Only the planner sets the repairs.
+                .containsExactly("Naming.servers", "ServiceSpec.repairs", "ServiceSpec.submitted");
     }
 
     @Test
@@ -90,7 +90,7 @@ class SpecFieldCoverageTest {
                 .containsExactly(
                         "FileReference.version",
                         "Placement.imagePlatforms",
-                        "ServiceSpec.forceUpdate",
+                        "ServiceSpec.forceUpdate", "ServiceSpec.repairs",
                         "ServiceSpec.submitted");
     }
 

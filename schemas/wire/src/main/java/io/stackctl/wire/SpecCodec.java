@@ -1,5 +1,7 @@
 package io.stackctl.wire;
 
+import java.util.TreeMap;
+import java.util.List;
 import io.stackctl.spec.EndpointMode;
 import io.stackctl.spec.Lease;
 import io.stackctl.spec.Mode;
@@ -34,7 +36,10 @@ public final class SpecCodec {
     private static final EnumTable<Schedule.Overlap, ScheduleOverlapMessage> OVERLAP =
             EnumTable.of(Schedule.Overlap.class, ScheduleOverlapMessage.class, "SCHEDULE_OVERLAP_");
 
-    private SpecCodec() {}
+    /** The encoding of {@link ServiceSpec#repairs} since 1.5.0: a service label with the names, separated by commas. */
+private static final String REPAIRS_LABEL = "io.stackctl.repairs";
+
+private SpecCodec() {}
 
     public static StackSpecMessage toMessage(StackSpec spec) {
         var message = StackSpecMessage.newBuilder()
@@ -66,9 +71,11 @@ public final class SpecCodec {
     }
 
     public static ServiceSpecMessage toMessage(ServiceSpec spec) {
+var labels = new TreeMap<>(spec.labels());
+if (!spec.repairs().isEmpty()) { labels.put(REPAIRS_LABEL, String.join(",", spec.repairs())); }
         var message = ServiceSpecMessage.newBuilder()
                 .setName(spec.name())
-                .addAllLabels(Pairs.toMessages(spec.labels()))
+                .addAllLabels(Pairs.toMessages(labels))
                 .setContainer(ContainerCodec.toMessage(spec.container()))
                 .setMode(mode(spec.mode()))
                 .setResources(PlacementCodec.toMessage(spec.resources()))
@@ -93,9 +100,9 @@ public final class SpecCodec {
     }
 
     static ServiceSpec read(ServiceSpecMessage message) throws DecodeException {
-        return new ServiceSpec(
-                message.getName(),
-                Pairs.fromMessages(message.getLabelsList()),
+        var labels = new TreeMap<>(Pairs.fromMessages(message.getLabelsList()));
+String repairs = labels.remove(REPAIRS_LABEL);
+return new ServiceSpec(message.getName(), labels,
                 ContainerCodec.read(message.getContainer()),
                 mode(message.getMode()),
                 PlacementCodec.read(message.getResources()),
@@ -113,7 +120,7 @@ public final class SpecCodec {
                 Decoding.when(message.hasSchedule(), message.getSchedule(), SpecCodec::schedule),
                 message.getSubmittedCount() == 0
                         ? SubmittedForm.NONE
-                        : new SubmittedForm(Pairs.fromMessages(message.getSubmittedList())));
+                        : new SubmittedForm(Pairs.fromMessages(message.getSubmittedList())), repairs == null ? List.of() : List.of(repairs.split(",", -1)));
     }
 
     private static ScheduleMessage schedule(Schedule schedule) {

@@ -53,4 +53,13 @@ var typed = container.withMounts(List.of(tmpfs.withOptions(List.of("uid=33", "rb
 assertThat(ContainerCodec.read(stored)).isEqualTo(typed);
 assertThat(ContainerCodec.toMessage(typed)).isEqualTo(stored);
 }
+
+@Test
+void theRepairsOfAReleaseAreAServiceLabel() throws DecodeException {
+var stored = SpecCodec.toMessage(WEB).toBuilder().addAllLabels(Pairs.toMessages(new TreeMap<>(Map.of("io.stackctl.repairs", "shop_cache,shop_db")))).build();
+ServiceSpec typed = WEB.withRepairs(List.of("shop_cache", "shop_db"));
+
+assertThat(SpecCodec.fromMessage(stored)).isEqualTo(typed);
+assertThat(SpecCodec.toMessage(typed)).isEqualTo(stored);
+}
 }

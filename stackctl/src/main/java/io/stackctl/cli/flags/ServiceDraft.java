@@ -107,6 +107,6 @@ final class ServiceDraft {
                 forceUpdate,
                 original.preDeploy(),
                 original.schedule(),
-                original.submitted());
+                original.submitted(), original.repairs());
     }
 }

@@ -220,7 +220,7 @@ public final class SpecPool {
                 spec.forceUpdate(),
                 spec.preDeploy(),
                 spec.schedule(),
-                SubmittedForm.NONE);
+                SubmittedForm.NONE, List.of());
     }
 
     private String badImage() {

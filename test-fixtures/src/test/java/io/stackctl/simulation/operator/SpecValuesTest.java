@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class SpecValuesTest {
     /** Another name is another service. The cluster sets the other fields. */
-    private static final String NOT_EDITABLE = "name|submitted\\..*|container\\.(secrets|configs)\\.version.*";
+    private static final String NOT_EDITABLE = "name|repairs|submitted\\..*|container\\.(secrets|configs)\\.version.*";
 
     @Test
     void everyFieldOfAServiceHasAGenerator() {

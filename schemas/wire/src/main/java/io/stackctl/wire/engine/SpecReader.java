@@ -72,7 +72,7 @@ public final class SpecReader {
                 task.number("ForceUpdate"),
                 previous.preDeploy(),
                 previous.schedule(),
-                SubmittedForm.NONE);
+                SubmittedForm.NONE, previous.repairs());
         SwarmRules.check(read, previous);
         return read;
     }
