@@ -13,7 +13,7 @@ import java.util.SortedMap;
  *
  * @param author the user who deployed, as reported by the client
  * @param gitRevision the Git revision of the working tree that contained the compose file
- * @param services the specs that this revision runs, by short service name
+ * @param specs the specs that this revision runs
  * @param networks the IDs of the stack's networks; likewise {@code secrets} and {@code configs}
  * @param onFailure overrides each service's update failure action; empty if the user did not specify it
  * @param rest the remaining part of the deploy; present while the service updates wait for the pre-deploy commands
@@ -32,8 +32,7 @@ public record StackRevision(
         String message,
         Optional<String> gitRevision,
         Optional<Long> restores,
-        SortedMap<String, SpecKey> services,
-        List<NetworkId> networks,
+        RevisionServices specs, List<NetworkId> networks,
         List<SecretId> secrets,
         List<ConfigId> configs,
         Result result,
@@ -73,7 +72,7 @@ public record StackRevision(
     }
 
     public StackRevision {
-        services = RevisionServices.of(services);
+        
         networks = List.copyOf(networks);
         secrets = List.copyOf(secrets);
         configs = List.copyOf(configs);
@@ -82,8 +81,10 @@ public record StackRevision(
 
     /** The spec that this revision names for the service. */
     public Optional<SpecKey> specOf(ServiceId service) {
-        return RevisionServices.of(services).key(service);
-    }
+        return specs.key(service); }
+
+/** The specs that this revision runs, by short service name. */
+public SortedMap<String, SpecKey> services() { return specs.byName(); }
 
     /** Whether the revision's services are waiting for pre-deploy commands. */
     public boolean awaitsPreDeploy() {
@@ -103,7 +104,7 @@ public record StackRevision(
     }
 
     public StackRevision withServices(SortedMap<String, SpecKey> others) {
-        return StackRevisionCopy.of(this).services(others).build();
+        return StackRevisionCopy.of(this).specs(RevisionServices.of(others)).build();
     }
 
     public StackRevision withInputs(SortedMap<String, List<DeployInput>> others) {

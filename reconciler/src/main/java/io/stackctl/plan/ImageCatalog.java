@@ -172,7 +172,7 @@ public final class ImageCatalog {
                 .or(() -> state.stacks()
                         .values()
                         .filter(stack -> stack.revisions().stream()
-                                .anyMatch(revision -> revision.services().containsValue(key)))
+                                .anyMatch(revision -> revision.specs().contains(key)))
                         .findFirst())
                 .map(Stack::name);
     }

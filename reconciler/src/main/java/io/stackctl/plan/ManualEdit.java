@@ -1,5 +1,6 @@
 package io.stackctl.plan;
 
+import io.stackctl.cluster.RevisionServices;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Service;
@@ -112,8 +113,7 @@ final class ManualEdit {
                 context.author(),
                 JoinedChange.message(command, live, unfinished),
                 Optional.empty(),
-                Optional.empty(),
-                services,
+                Optional.empty(), RevisionServices.of(services),
                 unfinished.networks(),
                 unfinished.secrets(),
                 unfinished.configs(),

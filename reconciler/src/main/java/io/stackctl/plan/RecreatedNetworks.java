@@ -20,7 +20,7 @@ final class RecreatedNetworks {
     static List<Refusal> since(PlanDraft draft, SpecKey key) {
         return draft.owner().flatMap(draft.state().stacks()::get).stream()
                 .flatMap(stack -> stack.revisions().reversed().stream())
-                .filter(revision -> revision.services().containsValue(key))
+                .filter(revision -> revision.specs().contains(key))
                 .findFirst()
                 .map(revision -> since(draft, revision, List.of(key)))
                 .orElse(List.of());

@@ -1,5 +1,6 @@
 package io.stackctl.plan;
 
+import io.stackctl.cluster.RevisionServices;
 import io.stackctl.cluster.Birth;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
@@ -280,8 +281,7 @@ final class RevisionPlanner {
                 context.author(),
                 message,
                 target.gitRevision(),
-                Optional.of(target.number()),
-                draft.services,
+                Optional.of(target.number()), RevisionServices.of(draft.services),
                 networks(target),
                 CurrentSecrets.ofRestoringRevision(draft, target),
                 target.configs().stream().filter(state.configs()::contains).toList(),

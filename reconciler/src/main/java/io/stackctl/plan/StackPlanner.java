@@ -1,5 +1,6 @@
 package io.stackctl.plan;
 
+import io.stackctl.cluster.RevisionServices;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Progress;
@@ -257,8 +258,7 @@ public final class StackPlanner {
                 context.author(),
                 context.message(),
                 context.gitRevision(),
-                Optional.empty(),
-                draft.services,
+                Optional.empty(), RevisionServices.of(draft.services),
                 draft.networks,
                 draft.secrets,
                 draft.configs,

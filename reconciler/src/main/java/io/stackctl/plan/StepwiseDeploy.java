@@ -1,5 +1,6 @@
 package io.stackctl.plan;
 
+import io.stackctl.cluster.RevisionServices;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.ConfigId;
@@ -247,8 +248,7 @@ public final class StepwiseDeploy {
                 context.author(),
                 MESSAGE,
                 Optional.empty(),
-                Optional.empty(),
-                specsToRecord(call, services),
+                Optional.empty(), RevisionServices.of(specsToRecord(call, services)),
                 ownedNetworks().filter(networks::contains).toList(),
                 secrets.stream().filter(after.secrets()::contains).toList(),
                 configs.stream().filter(after.configs()::contains).toList(),

@@ -58,7 +58,7 @@ final class RunningViolations {
                 .flatMap(stack -> stack.revisions().stream())
                 .toList();
         return state.spec(service).submitted().scope().isEmpty()
-                && revisions.stream().anyMatch(revision -> revision.services().containsValue(service.spec()))
+                && revisions.stream().anyMatch(revision -> revision.specs().contains(service.spec()))
                 && revisions.stream().allMatch(revision -> isAdmin(state, revision.caller()));
     }
 

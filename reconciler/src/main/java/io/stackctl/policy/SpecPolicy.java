@@ -174,7 +174,7 @@ public final class SpecPolicy {
         return stack.current().stream()
                 .flatMap(revision -> revision.services().values().stream()
                         .filter(key -> known.filter(old -> old.number() == revision.number()
-                                        && old.services().containsValue(key))
+                                        && old.specs().contains(key))
                                 .isEmpty()))
                 .toList();
     }

@@ -226,7 +226,7 @@ public record Release(ClusterState cluster, Stack stack, StackRevision revision)
     /** Whether a deploy after {@code previous}, up to {@code next}, may have given one of the ports to another service. */
     private boolean mayHaveReassigned(List<PortSpec> ports, StackRevision previous, StackRevision next) {
         List<PortSpec> portsOfNewSpecs = next.services().values().stream()
-                .filter(key -> !previous.services().containsValue(key))
+                .filter(key -> !previous.specs().contains(key))
                 .flatMap(key -> cluster.spec(key).ports().stream())
                 .toList();
         boolean historyHasGap = next.number() > previous.number() + 1;

@@ -104,10 +104,10 @@ final class BlamedTasks {
         if (found.service().service().preDeploy()) {
             return hasCurrentSpec(task, found.service());
         }
-        return !rollback.services().containsValue(task.spec())
+        return !rollback.specs().contains(task.spec())
                 && stack.revisions().stream()
                         .anyMatch(revision -> revision.number() == rollback.number() - 1
-                                && revision.services().containsValue(task.spec()));
+                                && revision.specs().contains(task.spec()));
     }
 
     /** The latest failure in a slot that does not serve the current version yet. */

@@ -33,7 +33,7 @@ public final class RecoveryHints {
         }
         return services.stream()
                 .map(ServiceState::service)
-                .filter(service -> isUpdating(service) && !current.services().containsValue(service.spec()))
+                .filter(service -> isUpdating(service) && !current.specs().contains(service.spec()))
                 .map(service -> serviceRollback(service.name()))
                 .toList();
     }

@@ -38,7 +38,7 @@ public record TaskVersion(Optional<String> image, Optional<Long> revision) {
 
     private static Optional<Long> revision(Stack stack, SpecKey key) {
         List<StackRevision> running = stack.revisions().reversed().stream()
-                .filter(revision -> revision.services().containsValue(key))
+                .filter(revision -> revision.specs().contains(key))
                 .toList();
         return running.stream()
                 .filter(revision -> revision.result() == StackRevision.Result.SETTLED)

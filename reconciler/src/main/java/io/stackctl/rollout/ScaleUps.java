@@ -49,7 +49,7 @@ public final class ScaleUps {
     private static boolean belongsToRelease(ClusterState state, Service service) {
         return Release.of(state, service)
                 .filter(release ->
-                        release.undecided() || release.revision().services().containsValue(service.spec()))
+                        release.undecided() || release.revision().specs().contains(service.spec()))
                 .isPresent();
     }
 }

@@ -1,5 +1,6 @@
 package io.stackctl.backup;
 
+import io.stackctl.cluster.RevisionServices;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -664,8 +665,7 @@ class BackupScheduleTest {
                 "",
                 "",
                 Optional.empty(),
-                Optional.empty(),
-                new TreeMap<>(),
+                Optional.empty(), RevisionServices.of(new TreeMap<>()),
                 List.of(),
                 List.of(),
                 List.of(),

@@ -1,5 +1,6 @@
 package io.stackctl.policy;
 
+import io.stackctl.cluster.RevisionServices;
 import static io.stackctl.policy.PolicyExamples.STATE;
 import static io.stackctl.policy.PolicyExamples.WEB;
 import static io.stackctl.policy.PolicyExamples.map;
@@ -91,8 +92,7 @@ class ScopeBoundariesTest {
                 "",
                 "",
                 Optional.empty(),
-                Optional.empty(),
-                new TreeMap<>(Map.of("web", key(version))),
+                Optional.empty(), RevisionServices.of(new TreeMap<>(Map.of("web", key(version)))),
                 List.of(),
                 List.of(),
                 List.of(),

@@ -1,5 +1,6 @@
 package io.stackctl.policy;
 
+import io.stackctl.cluster.RevisionServices;
 import static io.stackctl.policy.PolicyExamples.STATE;
 import static io.stackctl.policy.PolicyExamples.WEB;
 import static io.stackctl.policy.PolicyExamples.put;
@@ -211,8 +212,7 @@ class SpecPolicyTest {
                 "",
                 "",
                 Optional.empty(),
-                Optional.empty(),
-                new TreeMap<>(Map.of("web", key)),
+                Optional.empty(), RevisionServices.of(new TreeMap<>(Map.of("web", key))),
                 List.of(),
                 List.of(),
                 List.of(),

@@ -1,5 +1,6 @@
 package io.stackctl.cli;
 
+import io.stackctl.cluster.RevisionServices;
 import static io.stackctl.cli.Samples.START;
 import static io.stackctl.cli.Samples.completed;
 import static io.stackctl.cli.Samples.service;
@@ -280,8 +281,7 @@ class DetachedUpTest {
                 "tester",
                 "",
                 Optional.empty(),
-                Optional.empty(),
-                specs,
+                Optional.empty(), RevisionServices.of(specs),
                 List.of(),
                 List.of(),
                 List.of(),

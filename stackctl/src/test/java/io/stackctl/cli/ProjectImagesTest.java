@@ -1,5 +1,6 @@
 package io.stackctl.cli;
 
+import io.stackctl.cluster.RevisionServices;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.Status;
@@ -215,8 +216,7 @@ class ProjectImagesTest {
                 "",
                 "",
                 Optional.empty(),
-                Optional.empty(),
-                new TreeMap<>(),
+                Optional.empty(), RevisionServices.of(new TreeMap<>()),
                 List.of(),
                 List.of(),
                 List.of(),

@@ -1,5 +1,6 @@
 package io.stackctl.cli;
 
+import io.stackctl.cluster.RevisionServices;
 import static io.stackctl.cli.Samples.service;
 import static io.stackctl.cli.Samples.serving;
 import static io.stackctl.cli.Samples.status;
@@ -291,8 +292,7 @@ class RevisionCommandsTest {
                 "alice",
                 message,
                 Optional.of(COMMIT),
-                restores,
-                new TreeMap<>(),
+                restores, RevisionServices.of(new TreeMap<>()),
                 List.of(),
                 List.of(),
                 List.of(),

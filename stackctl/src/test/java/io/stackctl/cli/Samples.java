@@ -1,5 +1,6 @@
 package io.stackctl.cli;
 
+import io.stackctl.cluster.RevisionServices;
 import io.stackctl.cluster.Attempts;
 import io.stackctl.cluster.Birth;
 import io.stackctl.cluster.Desired;
@@ -99,8 +100,7 @@ public final class Samples {
                 "tester",
                 "",
                 Optional.empty(),
-                Optional.empty(),
-                new TreeMap<>(),
+                Optional.empty(), RevisionServices.of(new TreeMap<>()),
                 List.of(),
                 List.of(),
                 List.of(),

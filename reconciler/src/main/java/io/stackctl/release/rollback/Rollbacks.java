@@ -33,7 +33,7 @@ public final class Rollbacks {
     public static boolean hasAcceptedSpec(ClusterState state, Service service) {
         return Release.of(state, service)
                 .flatMap(release -> AcceptedRevisions.last(release.stack().revisions()))
-                .filter(accepted -> accepted.services().containsValue(service.spec()))
+                .filter(accepted -> accepted.specs().contains(service.spec()))
                 .isPresent();
     }
 

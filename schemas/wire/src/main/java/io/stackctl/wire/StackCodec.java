@@ -1,5 +1,6 @@
 package io.stackctl.wire;
 
+import io.stackctl.cluster.RevisionServices;
 import io.stackctl.cluster.Acceptance;
 import io.stackctl.cluster.CanarySize;
 import io.stackctl.cluster.ConfigId;
@@ -135,9 +136,8 @@ public final class StackCodec {
                 message.getAuthor(),
                 message.getMessage(),
                 Decoding.when(message.hasGitRevision(), message.getGitRevision()),
-                Decoding.when(message.hasRestores(), message.getRestores()),
-                Decoding.toMap(
-                        message.getServicesList(), StackServiceMessage::getName, row -> KeyCodec.read(row.getSpec())),
+                Decoding.when(message.hasRestores(), message.getRestores()), RevisionServices.of(Decoding.toMap(
+                        message.getServicesList(), StackServiceMessage::getName, row -> KeyCodec.read(row.getSpec()))),
                 Decoding.each(message.getNetworksList(), NetworkId::new),
                 Decoding.each(message.getSecretsList(), SecretId::new),
                 Decoding.each(message.getConfigsList(), ConfigId::new),

@@ -1,5 +1,6 @@
 package io.stackctl.simulation.engine;
 
+import io.stackctl.cluster.RevisionServices;
 import io.stackctl.cluster.Birth;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
@@ -259,8 +260,7 @@ public final class Requests {
                 "user",
                 "",
                 Optional.empty(),
-                Optional.empty(),
-                services,
+                Optional.empty(), RevisionServices.of(services),
                 networks,
                 List.of(),
                 List.of(),

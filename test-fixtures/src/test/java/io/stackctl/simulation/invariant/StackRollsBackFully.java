@@ -41,11 +41,11 @@ final class StackRollsBackFully implements Invariant {
                 boolean changedSince = service.updatedAt().isAfter(current.at());
                 // A rollback keeps manual changes to a service that the failed revision left alone, and replica counts.
                 var failed = stack.revisions().get(stack.revisions().size() - 2);
-                boolean manual = !failed.services().containsValue(service.spec())
-                        && (failed.services().containsValue(key)
+                boolean manual = !failed.specs().contains(service.spec())
+                        && (failed.specs().contains(key)
                                 || Scaling.only(world.state.spec(key), world.state.spec(service)));
                 boolean keptRepair = current.message().contains("service " + service.name() + " keeps its update")
-                        && current.services().containsValue(service.spec());
+                        && current.specs().contains(service.spec());
                 Violation.unless(
                         changedSince
                                 || manual

@@ -76,7 +76,7 @@ final class LastUpdate {
         Optional<StackRevision> deploy = client.stacks().stream()
                 .map(Responses.StackSummary::stack)
                 .flatMap(stack -> stack.revisions().stream())
-                .filter(revision -> revision.services().containsValue(key))
+                .filter(revision -> revision.specs().contains(key))
                 .findFirst();
         if (deploy.isPresent()) {
             fields.put("who", Value.of(RevisionRows.authorAndCaller(deploy.get())))

@@ -1,5 +1,6 @@
 package io.stackctl.cli.commands.migration;
 
+import io.stackctl.cluster.RevisionServices;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cli.FakeCluster;
@@ -37,8 +38,7 @@ class StackMigrationTest {
                     "tester",
                     message,
                     Optional.empty(),
-                    Optional.empty(),
-                    new TreeMap<>(),
+                    Optional.empty(), RevisionServices.of(new TreeMap<>()),
                     List.of(),
                     List.of(),
                     List.of(),
