@@ -1,7 +1,7 @@
 package io.stackctl.node.docker;
 
-import io.stackctl.option.TmpfsLabels;
 import io.stackctl.identity.ComposeIdentity;
+import io.stackctl.option.TmpfsLabels;
 import io.stackctl.spec.RunOnce;
 import io.stackctl.view.NetworkAssignment;
 import io.stackctl.view.TaskAssignment;
@@ -53,7 +53,7 @@ public final class Labels {
      * precedence.
      */
     public static SortedMap<String, String> of(TaskAssignment task, Owner owner) {
-        var labels = TmpfsLabels.allLabels(task.spec().container());
+        var labels = new TreeMap<>(TmpfsLabels.allLabels(task.spec().container()));
         if (RunOnce.source(task.spec()).isPresent()) {
             // A proxy would route to the one-off task, or drop a route that two backends declare.
             labels.keySet().removeIf(key -> !key.startsWith("io.stackctl.") && !key.startsWith("com.docker.stack."));
