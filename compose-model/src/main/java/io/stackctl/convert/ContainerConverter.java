@@ -1,6 +1,5 @@
 package io.stackctl.convert;
 
-import io.stackctl.option.TmpfsLabels;
 import io.stackctl.compose.Reading;
 import io.stackctl.compose.model.Access;
 import io.stackctl.compose.model.Build;
@@ -13,6 +12,7 @@ import io.stackctl.compose.model.Security;
 import io.stackctl.compose.model.Service;
 import io.stackctl.diagnostic.Diagnostics;
 import io.stackctl.option.NumberOption;
+import io.stackctl.option.TmpfsLabels;
 import io.stackctl.spec.ContainerSpec;
 import io.stackctl.spec.Defaults;
 import io.stackctl.spec.DeviceRequest;
@@ -49,7 +49,8 @@ final class ContainerConverter {
                 image(service),
                 command(service.command(), service.hooks(), hasLiteralBraces(service)),
                 naming(service),
-                new TreeMap<>(scope.labels(service.labels())), mounts.convert(service),
+                new TreeMap<>(scope.labels(service.labels())),
+                mounts.convert(service),
                 secrets.convert(service.secrets(), file.secrets()),
                 secrets.convert(service.configs(), file.configs()),
                 service.healthcheck().map(ContainerConverter::healthcheck),
@@ -61,7 +62,9 @@ final class ContainerConverter {
                 service.access().pull());
         for (var option : NumberOption.values()) {
             var value = service.access().numbers().get(option.key());
-            spec = value == null ? spec : option.set(spec, value); } return TmpfsLabels.decode(spec);
+            spec = value == null ? spec : option.set(spec, value);
+        }
+        return TmpfsLabels.decode(spec);
     }
 
     private String image(Service service) {

@@ -1,9 +1,9 @@
 package io.stackctl.convert;
 
-import io.stackctl.option.TmpfsLabels;
 import io.stackctl.compose.GoDurations;
 import io.stackctl.compose.model.ImageReference;
 import io.stackctl.option.ContainerOption;
+import io.stackctl.option.TmpfsLabels;
 import io.stackctl.option.TmpfsOptions;
 import io.stackctl.spec.Command;
 import io.stackctl.spec.ContainerSpec;
@@ -138,7 +138,9 @@ final class ContainerExport {
     private SortedMap<String, String> labels() {
         var labels = new TreeMap<>(new StackScope(names.stack()).userLabels(TmpfsLabels.allLabels(spec)));
         for (var mount : spec.mounts()) {
-if (mount instanceof MountSpec.Tmpfs tmpfs && TmpfsOptions.anyApplies(tmpfs)) { labels.remove(TmpfsLabels.label(tmpfs.target())); }
+            if (mount instanceof MountSpec.Tmpfs tmpfs && TmpfsOptions.anyApplies(tmpfs)) {
+                labels.remove(TmpfsLabels.label(tmpfs.target()));
+            }
         }
         return labels;
     }
@@ -185,8 +187,7 @@ if (mount instanceof MountSpec.Tmpfs tmpfs && TmpfsOptions.anyApplies(tmpfs)) { 
         boolean useShortSyntax = false;
         for (var mount : spec.mounts()) {
             useShortSyntax |= mount instanceof MountSpec.Tmpfs tmpfs
-                    && (tmpfs.mode().isPresent()
-                            || TmpfsOptions.anyApplies(tmpfs));
+                    && (tmpfs.mode().isPresent() || TmpfsOptions.anyApplies(tmpfs));
             if (useShortSyntax && mount instanceof MountSpec.Tmpfs tmpfs) {
                 body.withArray("/tmpfs").add(shortSyntax(tmpfs));
             } else {

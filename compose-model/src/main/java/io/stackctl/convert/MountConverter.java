@@ -31,16 +31,16 @@ final class MountConverter {
         this.diagnostics = diagnostics;
     }
 
-List<MountSpec> convert(Service service) {
-List<MountSpec> mounts = new ArrayList<>();
-service.mounts().forEach(mount -> mounts.add(convert(mount)));
-for (MountSpec.Tmpfs entry : tmpfsEntries(service)) {
-if (mounts.stream().noneMatch(other -> other.target().equals(entry.target()))) {
-mounts.add(reading == Reading.DOCKER_STACK ? entry.withOptions(List.of()) : entry);
-}
-}
-return mounts;
-}
+    List<MountSpec> convert(Service service) {
+        List<MountSpec> mounts = new ArrayList<>();
+        service.mounts().forEach(mount -> mounts.add(convert(mount)));
+        for (MountSpec.Tmpfs entry : tmpfsEntries(service)) {
+            if (mounts.stream().noneMatch(other -> other.target().equals(entry.target()))) {
+                mounts.add(reading == Reading.DOCKER_STACK ? entry.withOptions(List.of()) : entry);
+            }
+        }
+        return mounts;
+    }
 
     /** As in Compose, the last entry for a path wins, so that an override file can change its options. */
     private Collection<MountSpec.Tmpfs> tmpfsEntries(Service service) {
@@ -76,7 +76,8 @@ return mounts;
                         mount.options()
                                 .tmpfs()
                                 .flatMap(Mount.TmpfsOptions::mode)
-                                .map(Long::intValue), List.of());
+                                .map(Long::intValue),
+                        List.of());
             case "npipe" -> new MountSpec.NamedPipe(source, mount.target(), mount.readOnly());
             case "volume" -> volume(mount);
             default -> throw new IllegalStateException("a mount of unknown type passed the check: " + mount.type());

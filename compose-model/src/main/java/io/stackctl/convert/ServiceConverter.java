@@ -82,7 +82,8 @@ final class ServiceConverter {
                 reading == Reading.DOCKER_STACK
                         ? Optional.empty()
                         : service.schedule().flatMap(ServiceConverter::schedule),
-                SubmittedForm.NONE, List.of());
+                SubmittedForm.NONE,
+                List.of());
         // The CLI decides later which of a project's bind mounts stay host directories.
         return reading == Reading.STACKCTL ? HostDirectories.declare(spec) : spec;
     }

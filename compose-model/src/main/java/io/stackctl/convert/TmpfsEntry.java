@@ -20,7 +20,7 @@ final class TmpfsEntry {
 
     private TmpfsEntry() {}
 
-static MountSpec.Tmpfs parse(Located<String> entry, Diagnostics.Collector diagnostics) {
+    static MountSpec.Tmpfs parse(Located<String> entry, Diagnostics.Collector diagnostics) {
         String[] parts = entry.value().split(":", 2);
         boolean readOnly = false;
         long size = 0;

@@ -1,7 +1,5 @@
 package io.stackctl.convert;
 
-import io.stackctl.spec.MountSpec;
-import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.compose.ComposeLoader;
@@ -11,9 +9,11 @@ import io.stackctl.compose.Reading;
 import io.stackctl.diagnostic.Diagnostic;
 import io.stackctl.plan.FieldChange;
 import io.stackctl.plan.SpecDiff;
+import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.ServiceSpec;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,7 +29,9 @@ class ServiceValuesTest {
         var without = convert("tmpfs: [/cache]", Reading.PROJECT);
 
         assertThat(with.messages()).isEmpty();
-        assertThat(with.spec().container().mounts()).containsExactly(new MountSpec.Tmpfs("/cache", false, 0, Optional.empty(), List.of("exec", "gid=33", "uid=33")));
+        assertThat(with.spec().container().mounts())
+                .containsExactly(
+                        new MountSpec.Tmpfs("/cache", false, 0, Optional.empty(), List.of("exec", "gid=33", "uid=33")));
         assertThat(SpecDiff.between(without.spec(), with.spec()).fields())
                 .extracting(FieldChange::path)
                 .containsExactly("tmpfs /cache");

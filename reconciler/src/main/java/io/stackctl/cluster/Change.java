@@ -73,9 +73,9 @@ public sealed interface Change {
 
     record PutFormerVirtualIps(FormerVirtualIps former) implements Change {}
 
-record RemoveFormerVirtualIps(ServiceId service) implements Change {}
+    record RemoveFormerVirtualIps(ServiceId service) implements Change {}
 
-record PutAnswer(RequestId request, Answered answered) implements Change {}
+    record PutAnswer(RequestId request, Answered answered) implements Change {}
 
     /** Removes the request results recorded up to and including a revision. */
     record RemoveAnswers(Revision through) implements Change {}

@@ -40,7 +40,8 @@ public record ClusterState(
         Table<String, StoredImage> images,
         Table<String, Webhook> webhooks,
         Table<String, BackupRepository> backupRepositories,
-        Table<String, BackupStatus> backupStatuses, Table<ServiceId, FormerVirtualIps> formerVirtualIps) {
+        Table<String, BackupStatus> backupStatuses,
+        Table<ServiceId, FormerVirtualIps> formerVirtualIps) {
 
     public ClusterState {
         networks = networks.indexed(NetworkIndex.NETWORKS);
@@ -68,7 +69,8 @@ public record ClusterState(
             Table.empty(),
             Table.empty(),
             Table.empty(),
-            Table.empty(), Table.empty());
+            Table.empty(),
+            Table.empty());
 
     /**
      * The precedence that a state gains for each manager dropped in a recovery from a loss of quorum. It exceeds the
@@ -116,9 +118,12 @@ public record ClusterState(
             case Change.PutSpec(var key, var spec) ->
                 copy.specs(specs.with(key, spec)).build();
             case Change.RemoveSpec(var key) -> copy.specs(specs.without(key)).build();
-            case Change.PutFormerVirtualIps(var former) -> copy.formerVirtualIps(formerVirtualIps.with(former.service(), former)).build();
-case Change.RemoveFormerVirtualIps(var id) -> copy.formerVirtualIps(formerVirtualIps.without(id)).build();
-case Change.PutTask(var task) -> copy.tasks(tasks.with(task)).build();
+            case Change.PutFormerVirtualIps(var former) ->
+                copy.formerVirtualIps(formerVirtualIps.with(former.service(), former))
+                        .build();
+            case Change.RemoveFormerVirtualIps(var id) ->
+                copy.formerVirtualIps(formerVirtualIps.without(id)).build();
+            case Change.PutTask(var task) -> copy.tasks(tasks.with(task)).build();
             case Change.RemoveTask(var key) -> copy.tasks(tasks.without(key)).build();
             case Change.PutNetwork(var network) ->
                 copy.networks(networks.with(network.id(), network)).build();
@@ -180,7 +185,7 @@ case Change.PutTask(var task) -> copy.tasks(tasks.with(task)).build();
                         services.values().map(Change.PutService::new),
                         specs.keys().map(key -> new Change.PutSpec(key, spec(key))),
                         formerVirtualIps.values().map(Change.PutFormerVirtualIps::new),
-networks.values().map(Change.PutNetwork::new),
+                        networks.values().map(Change.PutNetwork::new),
                         secrets.values().map(Change.PutSecret::new),
                         configs.values().map(Change.PutConfig::new),
                         logins.values().map(Change.PutLogins::new),

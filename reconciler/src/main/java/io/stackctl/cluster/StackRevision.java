@@ -32,7 +32,8 @@ public record StackRevision(
         String message,
         Optional<String> gitRevision,
         Optional<Long> restores,
-        RevisionServices specs, List<NetworkId> networks,
+        RevisionServices specs,
+        List<NetworkId> networks,
         List<SecretId> secrets,
         List<ConfigId> configs,
         Result result,
@@ -72,7 +73,7 @@ public record StackRevision(
     }
 
     public StackRevision {
-        
+
         networks = List.copyOf(networks);
         secrets = List.copyOf(secrets);
         configs = List.copyOf(configs);
@@ -81,10 +82,13 @@ public record StackRevision(
 
     /** The spec that this revision names for the service. */
     public Optional<SpecKey> specOf(ServiceId service) {
-        return specs.key(service); }
+        return specs.key(service);
+    }
 
-/** The specs that this revision runs, by short service name. */
-public SortedMap<String, SpecKey> services() { return specs.byName(); }
+    /** The specs that this revision runs, by short service name. */
+    public SortedMap<String, SpecKey> services() {
+        return specs.byName();
+    }
 
     /** Whether the revision's services are waiting for pre-deploy commands. */
     public boolean awaitsPreDeploy() {

@@ -33,6 +33,7 @@ import java.util.stream.Stream;
  * @param ports where the task was last seen to listen
  * @param held whether the agent has reported the task as running, and the leader keeps it starting because it lacks a
  *     port; only {@code rollout.PortReadiness} sets this
+ * @param failureIgnored whether the leader has decided that the task counts as finished although it failed
  */
 public record Status(
         Phase phase,
@@ -49,7 +50,8 @@ public record Status(
         SortedMap<String, String> writtenStorage,
         ListeningPorts ports,
         HealthResults health,
-        boolean held) {
+        boolean held,
+        boolean failureIgnored) {
     /** The start of {@link #error} while a task that fails its health check keeps running. */
     public static final String UNHEALTHY = "unhealthy";
 
@@ -105,6 +107,7 @@ public record Status(
                 NO_VOLUMES,
                 ListeningPorts.UNKNOWN,
                 HealthResults.NONE,
+                false,
                 false);
     }
 
@@ -144,11 +147,24 @@ public record Status(
         return storedError.map(TaskError::text);
     }
 
-    /** The texts of {@link #typedWarnings}. */
+    /** The warnings for users: a note on an ignored failure, and then {@link #typedWarnings}. */
+    public List<TaskWarning> shownWarnings() {
+        return failureIgnored
+                ? Stream.concat(Stream.of(TaskWarning.IGNORED_FAILURE), typedWarnings.stream())
+                        .toList()
+                : typedWarnings;
+    }
+
+    /** The texts of {@link #shownWarnings}. */
     public List<String> warnings() {
-        return typedWarnings.isEmpty()
+        List<TaskWarning> shown = shownWarnings();
+        return shown.isEmpty()
                 ? List.of()
-                : typedWarnings.stream().map(TaskWarning::text).toList();
+                : shown.stream().map(TaskWarning::text).toList();
+    }
+
+    public Status withFailureIgnored() {
+        return StatusCopy.of(this).failureIgnored(true).build();
     }
 
     /** Whether the container runs but fails its health check. Only a project's tasks stay in that state. */
@@ -195,7 +211,8 @@ public record Status(
                 report.writtenStorage.isEmpty() ? writtenStorage : report.writtenStorage,
                 report.ports.isKnown() || !portsSinceReady().isKnown() ? report.ports : ports,
                 HealthResults.of(report.health.failedCheck(), report.health.passed() || health.passed()),
-                report.held || held);
+                report.held || held,
+                failureIgnored);
     }
 
     /**

@@ -125,7 +125,9 @@ public final class ClusterEvents {
                     Change.PutBackupRepository _,
                     Change.RemoveBackupRepository _,
                     Change.PutBackupStatus _,
-                    Change.RemoveBackupStatus _, Change.PutFormerVirtualIps _, Change.RemoveFormerVirtualIps _,
+                    Change.RemoveBackupStatus _,
+                    Change.PutFormerVirtualIps _,
+                    Change.RemoveFormerVirtualIps _,
                     Change.PutAnswer _,
                     Change.RemoveAnswers _ -> {
                 // These changes are covered by other events or are of no interest to users.

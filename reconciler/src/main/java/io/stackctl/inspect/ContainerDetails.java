@@ -1,9 +1,9 @@
 package io.stackctl.inspect;
 
-import io.stackctl.option.TmpfsLabels;
 import static io.stackctl.template.Shape.Struct.EMPTY;
 
 import io.stackctl.option.NumberOption;
+import io.stackctl.option.TmpfsLabels;
 import io.stackctl.spec.Command;
 import io.stackctl.spec.ContainerSpec;
 import io.stackctl.spec.Defaults;

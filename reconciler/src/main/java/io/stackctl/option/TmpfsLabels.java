@@ -24,7 +24,8 @@ public final class TmpfsLabels {
     /** Whether the label is reserved for a setting or value that only a later version might apply. */
     public static boolean isUnknownSetting(String label, String value) {
         return label.startsWith(RESERVED_PREFIX)
-                && !(label.startsWith(PREFIX) && TmpfsOptions.split(value).stream().allMatch(TmpfsOptions::isSupported));
+                && !(label.startsWith(PREFIX)
+                        && TmpfsOptions.split(value).stream().allMatch(TmpfsOptions::isSupported));
     }
 
     /** The container's labels, and one for each tmpfs with options. */

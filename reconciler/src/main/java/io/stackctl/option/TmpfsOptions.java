@@ -3,8 +3,6 @@ package io.stackctl.option;
 import io.stackctl.spec.MountSpec;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 

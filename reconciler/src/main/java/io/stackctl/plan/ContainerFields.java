@@ -15,8 +15,6 @@ import io.stackctl.spec.archive.ArchiveConfigs;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /** Lists the container fields of a spec for diffs. Changing any of them replaces tasks. */
 final class ContainerFields {
@@ -31,11 +29,19 @@ final class ContainerFields {
         command(fields, container.command());
         naming(fields, container.naming());
         container.mounts().forEach(mount -> fields.addReplacingTasks("volumes " + mount.target(), mount(mount)));
-for (MountSpec mount : container.mounts()) {
-if (mount instanceof MountSpec.Tmpfs tmpfs) { fields.addReplacingTasks("tmpfs " + tmpfs.target(), String.join(",", tmpfs.options())); }
-}
-        container.secrets().forEach(file -> fields.addReplacingTasks(FieldId.secret(file.name()), "secrets " + file.name(), file(file)));
-        container.configs().forEach(file -> fields.addReplacingTasks(FieldId.config(file.name()), "configs " + file.name(), file(file)));
+        for (MountSpec mount : container.mounts()) {
+            if (mount instanceof MountSpec.Tmpfs tmpfs) {
+                fields.addReplacingTasks("tmpfs " + tmpfs.target(), String.join(",", tmpfs.options()));
+            }
+        }
+        container
+                .secrets()
+                .forEach(file ->
+                        fields.addReplacingTasks(FieldId.secret(file.name()), "secrets " + file.name(), file(file)));
+        container
+                .configs()
+                .forEach(file ->
+                        fields.addReplacingTasks(FieldId.config(file.name()), "configs " + file.name(), file(file)));
         container.healthcheck().ifPresent(check -> healthcheck(fields, check));
         privileges(fields, container.privileges());
         access(fields, container.access());

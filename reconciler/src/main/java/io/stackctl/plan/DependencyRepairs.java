@@ -14,14 +14,11 @@ import io.stackctl.spec.ServiceSpec.Dependencies.Condition;
 import io.stackctl.spec.archive.ArchiveConfigs;
 import io.stackctl.storage.WrittenStorage;
 import java.time.Instant;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The failing dependencies that a release updates before its pre-deploy commands, which could not succeed otherwise.
@@ -34,7 +31,7 @@ final class DependencyRepairs {
     /** The full names of the services that the waiting release repairs. */
     static SortedSet<String> recorded(Release release) {
         return release.jobs()
-.flatMap(job -> release.cluster().spec(job).repairs().stream())
+                .flatMap(job -> release.cluster().spec(job).repairs().stream())
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 

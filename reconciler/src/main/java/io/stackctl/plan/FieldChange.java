@@ -12,9 +12,15 @@ import java.util.Optional;
  * @param id identifies the field for decisions, because {@code path} may be reworded
  */
 public record FieldChange(
-        String path, Optional<String> before, Optional<String> after, boolean hidden, boolean replacesTasks, FieldId id) {
+        String path,
+        Optional<String> before,
+        Optional<String> after,
+        boolean hidden,
+        boolean replacesTasks,
+        FieldId id) {
     /** A change that is only displayed. */
-    public FieldChange(String path, Optional<String> before, Optional<String> after, boolean hidden, boolean replacesTasks) {
+    public FieldChange(
+            String path, Optional<String> before, Optional<String> after, boolean hidden, boolean replacesTasks) {
         this(path, before, after, hidden, replacesTasks, FieldId.OTHER);
     }
 

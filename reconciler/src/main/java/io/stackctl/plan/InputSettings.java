@@ -76,7 +76,7 @@ public final class InputSettings {
     /** Returns the settings in which the specs differ. A new digest of the same tag counts as {@code build}. */
     static SortedSet<String> changed(ServiceSpec before, ServiceSpec after) {
         var archives = new TreeSet<String>();
- Stream.of(before, after)
+        Stream.of(before, after)
                 .flatMap(spec -> spec.container().configs().stream())
                 .filter(InputSettings::isArchive)
                 .forEach(file -> archives.add(file.name()));
@@ -84,7 +84,8 @@ public final class InputSettings {
         for (FieldChange field : SpecDiff.between(before, after).fields()) {
             if (field.id().equals(FieldId.IMAGE)) {
                 settings.add(tag(before).equals(tag(after)) ? BUILD : "image");
-            } else if (field.id().kind() == FieldId.Kind.CONFIG && archives.contains(field.id().name())) {
+            } else if (field.id().kind() == FieldId.Kind.CONFIG
+                    && archives.contains(field.id().name())) {
                 settings.add("volumes");
             } else if (!FOLLOW_IMAGE.contains(field.path())) {
                 settings.add(ofField(field.path()));

@@ -1,8 +1,8 @@
 package io.stackctl.plan;
 
-import io.stackctl.cluster.RevisionServices;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.RevisionServices;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.reason.RevisionOrigin;
@@ -113,7 +113,8 @@ final class ManualEdit {
                 context.author(),
                 JoinedChange.message(command, live, unfinished),
                 Optional.empty(),
-                Optional.empty(), RevisionServices.of(services),
+                Optional.empty(),
+                RevisionServices.of(services),
                 unfinished.networks(),
                 unfinished.secrets(),
                 unfinished.configs(),

@@ -1,12 +1,12 @@
 package io.stackctl.plan;
 
-import io.stackctl.cluster.RevisionServices;
 import io.stackctl.cluster.Birth;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Network;
 import io.stackctl.cluster.NetworkId;
 import io.stackctl.cluster.Progress;
+import io.stackctl.cluster.RevisionServices;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.ServiceLogins;
@@ -281,7 +281,8 @@ final class RevisionPlanner {
                 context.author(),
                 message,
                 target.gitRevision(),
-                Optional.of(target.number()), RevisionServices.of(draft.services),
+                Optional.of(target.number()),
+                RevisionServices.of(draft.services),
                 networks(target),
                 CurrentSecrets.ofRestoringRevision(draft, target),
                 target.configs().stream().filter(state.configs()::contains).toList(),

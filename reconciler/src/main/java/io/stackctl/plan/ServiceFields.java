@@ -29,7 +29,8 @@ final class ServiceFields {
                 .addInPlace("x-drain", Fields.duration(spec.pace().drain()))
                 .addInPlace("x-progress-deadline", Fields.duration(spec.pace().progressDeadline()))
                 .addReplacingTasks("x-lease", spec.pace().lease().map(lease -> Fields.duration(lease.time())))
-                .addInPlace("x-pre-deploy", Fields.list(spec.preDeploy())).addInPlace("repairs", Fields.list(spec.repairs()))
+                .addInPlace("x-pre-deploy", Fields.list(spec.preDeploy()))
+                .addInPlace("repairs", Fields.list(spec.repairs()))
                 .addReplacingTasks("force update", Fields.count(spec.forceUpdate()));
         spec.schedule().ifPresent(schedule -> schedule(fields, schedule));
         mode(fields, spec.mode());

@@ -42,7 +42,12 @@ final class ServiceStartStep {
                         ? List.<FieldChange>of()
                         : SpecDiff.between(running, wanted).fields());
         fields.add(new FieldChange(
-                "ended tasks", Optional.of(Integer.toString(ended)), Optional.of("0"), false, false, FieldId.ENDED_TASKS));
+                "ended tasks",
+                Optional.of(Integer.toString(ended)),
+                Optional.of("0"),
+                false,
+                false,
+                FieldId.ENDED_TASKS));
         int before = Math.max(0, TaskCounts.wanted(state, running) - ended);
         return new PlanStep.Change(
                 Subject.of(live), fields, new Effect.Scaled(before, TaskCounts.wanted(state, wanted)));

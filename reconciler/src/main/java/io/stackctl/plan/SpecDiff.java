@@ -63,9 +63,8 @@ public record SpecDiff(List<FieldChange> fields) {
     }
 
     private SpecDiff inPlace() {
-        return new SpecDiff(fields.stream()
-                .map(field -> field.withReplacesTasks(false))
-                .toList());
+        return new SpecDiff(
+                fields.stream().map(field -> field.withReplacesTasks(false)).toList());
     }
 
     /** Ensures that a field accounts for the replacement of tasks, even if its old and new values print alike. */
@@ -93,13 +92,14 @@ public record SpecDiff(List<FieldChange> fields) {
             return Optional.empty();
         }
         Fields.Field either = old.or(() -> next).orElseThrow();
-boolean hidden = shouldMask(old) || shouldMask(next);
+        boolean hidden = shouldMask(old) || shouldMask(next);
         return Optional.of(new FieldChange(
                 path,
                 old.map(field -> hidden ? FieldChange.HIDDEN : field.text()),
                 next.map(field -> hidden ? FieldChange.HIDDEN : field.text()),
                 hidden,
-                either.replacesTasks(), either.id()));
+                either.replacesTasks(),
+                either.id()));
     }
 
     private static boolean shouldMask(Optional<Fields.Field> field) {

@@ -1,9 +1,9 @@
 package io.stackctl.plan;
 
-import io.stackctl.cluster.RevisionServices;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Progress;
+import io.stackctl.cluster.RevisionServices;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
@@ -258,7 +258,8 @@ public final class StackPlanner {
                 context.author(),
                 context.message(),
                 context.gitRevision(),
-                Optional.empty(), RevisionServices.of(draft.services),
+                Optional.empty(),
+                RevisionServices.of(draft.services),
                 draft.networks,
                 draft.secrets,
                 draft.configs,

@@ -1,11 +1,11 @@
 package io.stackctl.plan;
 
-import io.stackctl.cluster.RevisionServices;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.ConfigId;
 import io.stackctl.cluster.Network;
 import io.stackctl.cluster.NetworkId;
+import io.stackctl.cluster.RevisionServices;
 import io.stackctl.cluster.SecretId;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.ServiceId;
@@ -248,7 +248,8 @@ public final class StepwiseDeploy {
                 context.author(),
                 MESSAGE,
                 Optional.empty(),
-                Optional.empty(), RevisionServices.of(specsToRecord(call, services)),
+                Optional.empty(),
+                RevisionServices.of(specsToRecord(call, services)),
                 ownedNetworks().filter(networks::contains).toList(),
                 secrets.stream().filter(after.secrets()::contains).toList(),
                 configs.stream().filter(after.configs()::contains).toList(),

@@ -1,7 +1,6 @@
 package io.stackctl.policy;
 
 import io.stackctl.option.TmpfsLabels;
-import io.stackctl.option.TmpfsOptions;
 import io.stackctl.policy.Permission.Kind;
 import io.stackctl.spec.Hooks;
 import io.stackctl.spec.MountSpec;
@@ -120,8 +119,8 @@ final class HostAccess {
 
     /** Refuses a setting or value that this version does not know, because a newer node might apply it. */
     private void checkSetting(String label, String value) {
-// Even `suid` and `dev` allow a tmpfs only what the container's root file system already allows.
-if (TmpfsLabels.isUnknownSetting(label, value)) {
+        // Even `suid` and `dev` allow a tmpfs only what the container's root file system already allows.
+        if (TmpfsLabels.isUnknownSetting(label, value)) {
             add("labels", label, Kind.LABEL, label + "=" + value);
         }
     }

@@ -1,6 +1,5 @@
 package io.stackctl.reconcile;
 
-import org.jspecify.annotations.Nullable;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Network;
 import io.stackctl.cluster.NetworkId;
@@ -19,6 +18,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks which addresses of a network are in use by live tasks, gateways and services. Computed from the state when a
@@ -76,7 +76,9 @@ final class AddressUsage {
             collectFixed(state.spec(service), names, fixedInCurrentSpecs);
         }
         state.specs().forEach(spec -> collectFixed(spec, names, fixedInStoredSpecs));
-state.formerVirtualIps().forEach(former -> former.byNetwork().forEach((name, address) -> addFixed(names.get(name), address, fixedInStoredSpecs)));
+        state.formerVirtualIps()
+                .forEach(former -> former.byNetwork()
+                        .forEach((name, address) -> addFixed(names.get(name), address, fixedInStoredSpecs)));
         var holders = new TreeSet<ServiceId>();
         for (var id : toLoad) {
             state.tasks()
@@ -98,11 +100,12 @@ state.formerVirtualIps().forEach(former -> former.byNetwork().forEach((name, add
             SortedMap<String, NetworkId> networks,
             SortedMap<NetworkId, SortedSet<Ipv4Address>> into) {
         for (var attachment : spec.networks()) {
-attachment.address().ifPresent(address -> addFixed(networks.get(attachment.network()), address, into));
+            attachment.address().ifPresent(address -> addFixed(networks.get(attachment.network()), address, into));
         }
     }
 
-    private static void addFixed(@Nullable NetworkId network, Ipv4Address address, SortedMap<NetworkId, SortedSet<Ipv4Address>> into) {
+    private static void addFixed(
+            @Nullable NetworkId network, Ipv4Address address, SortedMap<NetworkId, SortedSet<Ipv4Address>> into) {
         if (network != null) {
             into.computeIfAbsent(network, _ -> new TreeSet<>()).add(address);
         }

@@ -1,9 +1,9 @@
 package io.stackctl.reconcile;
 
-import io.stackctl.cluster.FormerVirtualIps;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.ConfigId;
+import io.stackctl.cluster.FormerVirtualIps;
 import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.Network;
 import io.stackctl.cluster.NetworkId;
@@ -37,8 +37,9 @@ final class Edits {
     private final TreeSet<ServiceId> servicesWithTaskChanges = new TreeSet<>();
     private final ModifiedKeys<SpecKey, ServiceSpec> specs =
             new ModifiedKeys<>(Change.PutSpec::new, Change.RemoveSpec::new);
-    private final ModifiedKeys<ServiceId, FormerVirtualIps> formerVirtualIps = new ModifiedKeys<>((_, former) -> new Change.PutFormerVirtualIps(former), Change.RemoveFormerVirtualIps::new);
-private final TreeSet<SecretId> secrets = new TreeSet<>();
+    private final ModifiedKeys<ServiceId, FormerVirtualIps> formerVirtualIps = new ModifiedKeys<>(
+            (_, former) -> new Change.PutFormerVirtualIps(former), Change.RemoveFormerVirtualIps::new);
+    private final TreeSet<SecretId> secrets = new TreeSet<>();
     private final TreeSet<ConfigId> configs = new TreeSet<>();
     private final ModifiedKeys<ServiceId, ServiceLogins> logins =
             new ModifiedKeys<>(Change.PutLogins::new, Change.RemoveLogins::new);
@@ -53,7 +54,8 @@ private final TreeSet<SecretId> secrets = new TreeSet<>();
                 + services.size()
                 + networks.size()
                 + tasks.size()
-                + specs.size() + formerVirtualIps.size()
+                + specs.size()
+                + formerVirtualIps.size()
                 + secrets.size()
                 + configs.size()
                 + logins.size()
@@ -81,8 +83,8 @@ private final TreeSet<SecretId> secrets = new TreeSet<>();
             case Change.PutSpec(var key, var _) -> specs.add(key);
             case Change.RemoveSpec(var key) -> specs.add(key);
             case Change.PutFormerVirtualIps(var former) -> formerVirtualIps.add(former.service());
-case Change.RemoveFormerVirtualIps(var id) -> formerVirtualIps.add(id);
-case Change.RemoveSecret(var id) -> secrets.add(id);
+            case Change.RemoveFormerVirtualIps(var id) -> formerVirtualIps.add(id);
+            case Change.RemoveSecret(var id) -> secrets.add(id);
             case Change.RemoveConfig(var id) -> configs.add(id);
             case Change.PutLogins(var credentials) -> logins.add(credentials.service());
             case Change.RemoveLogins(var service) -> logins.add(service);
@@ -126,7 +128,7 @@ case Change.RemoveSecret(var id) -> secrets.add(id);
         networks.collect(before.networks(), after.networks(), changes);
         tasks.collect(before.tasks()::get, after.tasks()::get, changes);
         specs.collect(before.specs(), after.specs(), changes);
-formerVirtualIps.collect(before.formerVirtualIps(), after.formerVirtualIps(), changes);
+        formerVirtualIps.collect(before.formerVirtualIps(), after.formerVirtualIps(), changes);
         secrets.forEach(id -> changes.add(new Change.RemoveSecret(id)));
         configs.forEach(id -> changes.add(new Change.RemoveConfig(id)));
         logins.collect(before.logins(), after.logins(), changes);

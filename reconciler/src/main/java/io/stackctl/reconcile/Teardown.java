@@ -115,8 +115,10 @@ public final class Teardown {
                 .keys()
                 .filter(key -> key.service().equals(service))
                 .forEach(key -> put(new Change.RemoveSpec(key)));
-        if (state.formerVirtualIps().contains(service)) { put(new Change.RemoveFormerVirtualIps(service)); }
-if (state.logins().contains(service)) {
+        if (state.formerVirtualIps().contains(service)) {
+            put(new Change.RemoveFormerVirtualIps(service));
+        }
+        if (state.logins().contains(service)) {
             put(new Change.RemoveLogins(service));
         }
     }

@@ -1,6 +1,5 @@
 package io.stackctl.reconcile;
 
-import java.util.List;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.Limits;
 import io.stackctl.cluster.Network;
@@ -13,12 +12,12 @@ import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackId;
 import io.stackctl.cluster.Task;
 import io.stackctl.port.TargetPorts;
-import io.stackctl.rollout.FormerAddresses;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.spec.RunOnce;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -40,8 +39,9 @@ final class UnreferencedObjects {
                 unused.add(key);
             }
         });
-        List<ServiceId> deleted = draft.state().formerVirtualIps().keys().filter(draft::examines).toList();
-if (unused.isEmpty() && deleted.isEmpty()) {
+        List<ServiceId> deleted =
+                draft.state().formerVirtualIps().keys().filter(draft::examines).toList();
+        if (unused.isEmpty() && deleted.isEmpty()) {
             return;
         }
         var revisions = inRevisions(draft);

@@ -1,21 +1,16 @@
 package io.stackctl.rollout;
 
-import io.stackctl.cluster.FormerVirtualIps;
-import java.util.TreeMap;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.FormerVirtualIps;
 import io.stackctl.cluster.Network;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.SpecKey;
-import io.stackctl.cluster.SpecVersion;
 import io.stackctl.cluster.Stack;
-import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Ipv4Address;
-import io.stackctl.spec.NetworkAttachment;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Records and finds the {@link FormerVirtualIps} of a stack's removed services. */
@@ -27,10 +22,15 @@ public final class FormerAddresses {
 
     /** The change that accompanies the deletion of a service; empty if no rollback can bring it back. */
     public static Optional<Change> record(ClusterState state, Service removed) {
-var byNetwork = new TreeMap<String, Ipv4Address>();
-removed.addresses().forEach((id, address) -> state.networks().get(id).ifPresent(network -> byNetwork.putIfAbsent(network.name(), address)));
-boolean canReturn = retainedKeys(state, removed).anyMatch(key -> key.service().equals(removed.id()));
-return canReturn && !byNetwork.isEmpty() ? Optional.of(new Change.PutFormerVirtualIps(new FormerVirtualIps(removed.id(), byNetwork))) : Optional.empty();
+        var byNetwork = new TreeMap<String, Ipv4Address>();
+        removed.addresses()
+                .forEach((id, address) ->
+                        state.networks().get(id).ifPresent(network -> byNetwork.putIfAbsent(network.name(), address)));
+        boolean canReturn =
+                retainedKeys(state, removed).anyMatch(key -> key.service().equals(removed.id()));
+        return canReturn && !byNetwork.isEmpty()
+                ? Optional.of(new Change.PutFormerVirtualIps(new FormerVirtualIps(removed.id(), byNetwork)))
+                : Optional.empty();
     }
 
     /** The address on the network that the latest earlier service of the same name had. It may have been taken since. */
@@ -51,7 +51,9 @@ return canReturn && !byNetwork.isEmpty() ? Optional.of(new Change.PutFormerVirtu
     }
 
     private static Optional<Ipv4Address> recordedAddress(ClusterState state, ServiceId removed, Network network) {
-return state.formerVirtualIps().get(removed).map(former -> former.byNetwork().get(network.name()));
+        return state.formerVirtualIps()
+                .get(removed)
+                .map(former -> former.byNetwork().get(network.name()));
     }
 
     /** The specs that the stack's revisions have under the service's name, the newest first. */

@@ -6,7 +6,6 @@ import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.Task;
-import io.stackctl.cluster.reason.TaskWarning;
 import io.stackctl.release.Release;
 import io.stackctl.release.rollback.Rollbacks;
 import io.stackctl.spec.Mode;
@@ -16,7 +15,6 @@ import io.stackctl.spec.project.ProjectLifecycle;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * An old migration may refuse the schema that a newer one has left, which must not fail a rollback. The leader marks such
@@ -26,9 +24,7 @@ public final class IgnoredFailures {
     private IgnoredFailures() {}
 
     public static boolean isMarked(Task task) {
-        return task.phase() == Phase.FAILED
-                && task.status().typedWarnings().stream()
-                        .anyMatch(warning -> warning.kind() == TaskWarning.Kind.IGNORED_FAILURE);
+        return task.phase() == Phase.FAILED && task.status().failureIgnored();
     }
 
     /** Whether the task has completed, or its failure is ignored. */
@@ -36,12 +32,8 @@ public final class IgnoredFailures {
         return task.phase() == Phase.COMPLETE || isMarked(task);
     }
 
-    /** The mark comes first, because a status keeps only its first warnings. */
     public static Task marked(Task task) {
-        return task.reporting(task.status()
-                .withTypedWarnings(
-                        Stream.concat(Stream.of(TaskWarning.IGNORED_FAILURE), task.status().typedWarnings().stream())
-                                .toList()));
+        return task.reporting(task.status().withFailureIgnored());
     }
 
     /** Whether the task, which has just ended, should be marked. A task that its node rejected has refused nothing. */

@@ -111,7 +111,8 @@ public sealed interface MountSpec {
      *
      * @param options further mount options, such as {@code uid=33}. Any client can write them, so a node applies only those that it supports
      */
-    record Tmpfs(String target, boolean readOnly, long sizeBytes, Optional<Integer> mode, List<String> options) implements MountSpec {
+    record Tmpfs(String target, boolean readOnly, long sizeBytes, Optional<Integer> mode, List<String> options)
+            implements MountSpec {
         public Tmpfs {
             options = List.copyOf(options);
         }

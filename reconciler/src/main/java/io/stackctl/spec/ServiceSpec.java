@@ -38,7 +38,8 @@ public record ServiceSpec(
         long forceUpdate,
         List<String> preDeploy,
         Optional<Schedule> schedule,
-        SubmittedForm submitted, List<String> repairs) {
+        SubmittedForm submitted,
+        List<String> repairs) {
     /** Other services of the stack, by short name, that should be up before this one. */
     public record Dependencies(SortedMap<String, Condition> on) {
         public Dependencies {
@@ -61,7 +62,7 @@ public record ServiceSpec(
         networks = List.copyOf(networks);
         ports = List.copyOf(ports);
         preDeploy = List.copyOf(preDeploy);
-repairs = List.copyOf(repairs);
+        repairs = List.copyOf(repairs);
     }
 
     /** Creates a spec without a pre-deploy command or a schedule. */
@@ -99,7 +100,8 @@ repairs = List.copyOf(repairs);
                 forceUpdate,
                 List.of(),
                 Optional.empty(),
-                SubmittedForm.NONE, List.of());
+                SubmittedForm.NONE,
+                List.of());
     }
 
     /**
@@ -206,7 +208,7 @@ repairs = List.copyOf(repairs);
         return ServiceSpecCopy.of(this).submitted(form).build();
     }
 
-public ServiceSpec withRepairs(List<String> services) {
-return ServiceSpecCopy.of(this).repairs(services).build();
-}
+    public ServiceSpec withRepairs(List<String> services) {
+        return ServiceSpecCopy.of(this).repairs(services).build();
+    }
 }

@@ -199,7 +199,9 @@ public record Pictures(
                         Change.PutBackupRepository _,
                         Change.RemoveBackupRepository _,
                         Change.PutBackupStatus _,
-                        Change.RemoveBackupStatus _, Change.PutFormerVirtualIps _, Change.RemoveFormerVirtualIps _,
+                        Change.RemoveBackupStatus _,
+                        Change.PutFormerVirtualIps _,
+                        Change.RemoveFormerVirtualIps _,
                         Change.RemoveAnswers _,
                         Change.NoteUse _ -> {}
             }

@@ -1,6 +1,5 @@
 package io.stackctl.backup;
 
-import io.stackctl.cluster.RevisionServices;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -15,6 +14,7 @@ import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Revision;
+import io.stackctl.cluster.RevisionServices;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.SpecVersion;
@@ -665,7 +665,8 @@ class BackupScheduleTest {
                 "",
                 "",
                 Optional.empty(),
-                Optional.empty(), RevisionServices.of(new TreeMap<>()),
+                Optional.empty(),
+                RevisionServices.of(new TreeMap<>()),
                 List.of(),
                 List.of(),
                 List.of(),

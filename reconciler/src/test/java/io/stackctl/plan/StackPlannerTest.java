@@ -67,7 +67,8 @@ class StackPlannerTest {
         assertThat(plan.steps())
                 .contains(new PlanStep.Change(
                         new Subject(ObjectKind.SERVICE, "demo_web", web().id().value()),
-                        List.of(new FieldChange("image", Optional.of("image:1"), Optional.of("image:2"), false, true, FieldId.IMAGE)),
+                        List.of(new FieldChange(
+                                "image", Optional.of("image:1"), Optional.of("image:2"), false, true, FieldId.IMAGE)),
                         new Effect.TasksReplaced(2, Rollout.Order.STOP_FIRST, 1, false)));
         assertThat(plan.summary()).isEqualTo(new StackPlan.Summary(0, 1, 2, 0));
         assertThat(web().version()).isEqualTo(new SpecVersion(2));

@@ -1,6 +1,5 @@
 package io.stackctl.policy;
 
-import io.stackctl.cluster.RevisionServices;
 import static io.stackctl.policy.PolicyExamples.STATE;
 import static io.stackctl.policy.PolicyExamples.WEB;
 import static io.stackctl.policy.PolicyExamples.map;
@@ -14,6 +13,7 @@ import io.stackctl.cluster.ClientId;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Grant;
 import io.stackctl.cluster.LocalVolume;
+import io.stackctl.cluster.RevisionServices;
 import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.SpecVersion;
@@ -92,7 +92,8 @@ class ScopeBoundariesTest {
                 "",
                 "",
                 Optional.empty(),
-                Optional.empty(), RevisionServices.of(new TreeMap<>(Map.of("web", key(version)))),
+                Optional.empty(),
+                RevisionServices.of(new TreeMap<>(Map.of("web", key(version)))),
                 List.of(),
                 List.of(),
                 List.of(),

@@ -1,6 +1,5 @@
 package io.stackctl.policy;
 
-import io.stackctl.cluster.RevisionServices;
 import static io.stackctl.policy.PolicyExamples.STATE;
 import static io.stackctl.policy.PolicyExamples.WEB;
 import static io.stackctl.policy.PolicyExamples.put;
@@ -9,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Grant;
+import io.stackctl.cluster.RevisionServices;
 import io.stackctl.cluster.SecretId;
 import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.SpecKey;
@@ -212,7 +212,8 @@ class SpecPolicyTest {
                 "",
                 "",
                 Optional.empty(),
-                Optional.empty(), RevisionServices.of(new TreeMap<>(Map.of("web", key))),
+                Optional.empty(),
+                RevisionServices.of(new TreeMap<>(Map.of("web", key))),
                 List.of(),
                 List.of(),
                 List.of(),

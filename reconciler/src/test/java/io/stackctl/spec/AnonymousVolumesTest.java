@@ -42,7 +42,8 @@ class AnonymousVolumesTest {
     @Test
     void onlyAMountOfTheSamePathCoversAVolumeOfTheImage() {
         var spec = service(
-                volume(Optional.of("shop_data"), "/var/lib"), new MountSpec.Tmpfs("/run/", false, 0, Optional.empty(), List.of()));
+                volume(Optional.of("shop_data"), "/var/lib"),
+                new MountSpec.Tmpfs("/run/", false, 0, Optional.empty(), List.of()));
 
         assertThat(AnonymousVolumes.unmountedImagePaths(
                         spec, List.of("/var/lib", "/var/lib/mysql/", "/run", "/{{x", "/")))

@@ -1,6 +1,5 @@
 package io.stackctl.cli;
 
-import io.stackctl.cluster.RevisionServices;
 import static io.stackctl.cli.Samples.START;
 import static io.stackctl.cli.Samples.completed;
 import static io.stackctl.cli.Samples.service;
@@ -14,6 +13,7 @@ import io.stackctl.cluster.Birth;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Revision;
+import io.stackctl.cluster.RevisionServices;
 import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.SpecVersion;
@@ -281,7 +281,8 @@ class DetachedUpTest {
                 "tester",
                 "",
                 Optional.empty(),
-                Optional.empty(), RevisionServices.of(specs),
+                Optional.empty(),
+                RevisionServices.of(specs),
                 List.of(),
                 List.of(),
                 List.of(),

@@ -1,10 +1,10 @@
 package io.stackctl.cli;
 
-import io.stackctl.cluster.RevisionServices;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
+import io.stackctl.cluster.RevisionServices;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.reason.RevisionOrigin;
 import io.stackctl.spec.Immutable;
@@ -216,7 +216,8 @@ class ProjectImagesTest {
                 "",
                 "",
                 Optional.empty(),
-                Optional.empty(), RevisionServices.of(new TreeMap<>()),
+                Optional.empty(),
+                RevisionServices.of(new TreeMap<>()),
                 List.of(),
                 List.of(),
                 List.of(),

@@ -1,12 +1,12 @@
 package io.stackctl.cli;
 
-import io.stackctl.cluster.RevisionServices;
 import static io.stackctl.cli.Samples.service;
 import static io.stackctl.cli.Samples.serving;
 import static io.stackctl.cli.Samples.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.Progress;
+import io.stackctl.cluster.RevisionServices;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.outage.Downtime;
@@ -292,7 +292,8 @@ class RevisionCommandsTest {
                 "alice",
                 message,
                 Optional.of(COMMIT),
-                restores, RevisionServices.of(new TreeMap<>()),
+                restores,
+                RevisionServices.of(new TreeMap<>()),
                 List.of(),
                 List.of(),
                 List.of(),

@@ -1,6 +1,5 @@
 package io.stackctl.cli;
 
-import io.stackctl.cluster.RevisionServices;
 import io.stackctl.cluster.Attempts;
 import io.stackctl.cluster.Birth;
 import io.stackctl.cluster.Desired;
@@ -9,6 +8,7 @@ import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Revision;
+import io.stackctl.cluster.RevisionServices;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.Serving;
@@ -100,7 +100,8 @@ public final class Samples {
                 "tester",
                 "",
                 Optional.empty(),
-                Optional.empty(), RevisionServices.of(new TreeMap<>()),
+                Optional.empty(),
+                RevisionServices.of(new TreeMap<>()),
                 List.of(),
                 List.of(),
                 List.of(),

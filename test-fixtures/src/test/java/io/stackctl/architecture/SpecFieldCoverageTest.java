@@ -85,12 +85,19 @@ class SpecFieldCoverageTest {
 
     @Test
     void exportWritesEveryComponent() {
-        assertThat(unreadBy("ContainerExport", "DeployExport", "HooksExport", "ServiceExport", "VolumeExport", "TmpfsOptions"))
+        assertThat(unreadBy(
+                        "ContainerExport",
+                        "DeployExport",
+                        "HooksExport",
+                        "ServiceExport",
+                        "VolumeExport",
+                        "TmpfsOptions"))
                 // Compose files do not set these.
                 .containsExactly(
                         "FileReference.version",
                         "Placement.imagePlatforms",
-                        "ServiceSpec.forceUpdate", "ServiceSpec.repairs",
+                        "ServiceSpec.forceUpdate",
+                        "ServiceSpec.repairs",
                         "ServiceSpec.submitted");
     }
 

@@ -15,15 +15,12 @@ public record TaskWarning(Kind kind, String text, Optional<ForeignWriter> stored
         OUTDATED_SOCKET,
         OTHER,
         /** A container outside the cluster can write to the task's volume. */
-        FOREIGN_WRITER,
-        /** The task has failed after a rollback, and counts as finished. */
-        IGNORED_FAILURE
+        FOREIGN_WRITER
     }
 
     /** Formats before 13 hold only this text, so it must not change. */
-    public static final TaskWarning IGNORED_FAILURE = new TaskWarning(
-            Kind.IGNORED_FAILURE,
-            "the failure is ignored after a rollback, because an old migration may refuse a newer schema");
+    public static final TaskWarning IGNORED_FAILURE =
+            other("the failure is ignored after a rollback, because an old migration may refuse a newer schema");
 
     public TaskWarning {
         if (storedWriter.isPresent() != (kind == Kind.FOREIGN_WRITER)) {

@@ -33,8 +33,8 @@ class SpecRulesTest {
 
     private static ServiceSpec mounting(String target) {
         var web = NewService.of("web", "app:1");
-        return web.withContainer(
-                web.container().withMounts(List.of(new MountSpec.Tmpfs(target, false, 0, Optional.empty(), List.of()))));
+        return web.withContainer(web.container()
+                .withMounts(List.of(new MountSpec.Tmpfs(target, false, 0, Optional.empty(), List.of()))));
     }
 
     @Test

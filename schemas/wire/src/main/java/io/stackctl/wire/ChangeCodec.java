@@ -1,7 +1,5 @@
 package io.stackctl.wire;
 
-import io.stackctl.cluster.SpecKey;
-import io.stackctl.spec.ServiceSpec;
 import io.stackctl.cluster.Answered;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ConfigId;
@@ -11,7 +9,9 @@ import io.stackctl.cluster.RequestId;
 import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.SecretId;
 import io.stackctl.cluster.ServiceId;
+import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.StackId;
+import io.stackctl.spec.ServiceSpec;
 import io.stackctl.wire.proto.ChangeMessage;
 import io.stackctl.wire.proto.ChangesMessage;
 import io.stackctl.wire.proto.NoteUseMessage;
@@ -57,8 +57,9 @@ public final class ChangeCodec {
             }
             case Change.RemoveSpec(var key) -> message.setRemoveSpec(KeyCodec.toMessage(key));
             case Change.PutFormerVirtualIps(var former) -> message.setPutSpec(FormerVirtualIpsCodec.toMessage(former));
-case Change.RemoveFormerVirtualIps(var service) -> message.setRemoveSpec(KeyCodec.toMessage(FormerVirtualIpsCodec.key(service)));
-case Change.PutTask(var task) -> message.setPutTask(TaskCodec.toMessage(task));
+            case Change.RemoveFormerVirtualIps(var service) ->
+                message.setRemoveSpec(KeyCodec.toMessage(FormerVirtualIpsCodec.key(service)));
+            case Change.PutTask(var task) -> message.setPutTask(TaskCodec.toMessage(task));
             case Change.RemoveTask(var key) -> message.setRemoveTask(KeyCodec.toMessage(key));
             case Change.PutNetwork(var network) -> message.setPutNetwork(NetworkCodec.toMessage(network));
             case Change.RemoveNetwork(var id) -> message.setRemoveNetwork(id.value());
@@ -111,8 +112,8 @@ case Change.PutTask(var task) -> message.setPutTask(TaskCodec.toMessage(task));
             case REMOVE_STACK -> new Change.RemoveStack(new StackId(message.getRemoveStack()));
             case PUT_SERVICE -> new Change.PutService(ServiceCodec.read(message.getPutService()));
             case REMOVE_SERVICE -> new Change.RemoveService(new ServiceId(message.getRemoveService()));
-case PUT_SPEC -> putSpec(message.getPutSpec());
-case REMOVE_SPEC -> removeSpec(KeyCodec.read(message.getRemoveSpec()));
+            case PUT_SPEC -> putSpec(message.getPutSpec());
+            case REMOVE_SPEC -> removeSpec(KeyCodec.read(message.getRemoveSpec()));
             case PUT_TASK -> new Change.PutTask(TaskCodec.read(message.getPutTask()));
             case REMOVE_TASK -> new Change.RemoveTask(KeyCodec.read(message.getRemoveTask()));
             case PUT_NETWORK -> new Change.PutNetwork(NetworkCodec.read(message.getPutNetwork()));
@@ -151,16 +152,20 @@ case REMOVE_SPEC -> removeSpec(KeyCodec.read(message.getRemoveSpec()));
     }
 
     private static Change putSpec(PutSpecMessage message) throws DecodeException {
-SpecKey key = KeyCodec.read(message.getKey());
-ServiceSpec spec = SpecCodec.read(message.getSpec());
-return FormerVirtualIpsCodec.isKey(key) ? new Change.PutFormerVirtualIps(FormerVirtualIpsCodec.read(key.service(), spec)) : new Change.PutSpec(key, ScopeCodec.withScope(spec, message.hasScope(), message.getScope()));
-}
+        SpecKey key = KeyCodec.read(message.getKey());
+        ServiceSpec spec = SpecCodec.read(message.getSpec());
+        return FormerVirtualIpsCodec.isKey(key)
+                ? new Change.PutFormerVirtualIps(FormerVirtualIpsCodec.read(key.service(), spec))
+                : new Change.PutSpec(key, ScopeCodec.withScope(spec, message.hasScope(), message.getScope()));
+    }
 
-private static Change removeSpec(SpecKey key) {
-return FormerVirtualIpsCodec.isKey(key) ? new Change.RemoveFormerVirtualIps(key.service()) : new Change.RemoveSpec(key);
-}
+    private static Change removeSpec(SpecKey key) {
+        return FormerVirtualIpsCodec.isKey(key)
+                ? new Change.RemoveFormerVirtualIps(key.service())
+                : new Change.RemoveSpec(key);
+    }
 
-private static RequestResultMessage requestResult(Answered result) {
+    private static RequestResultMessage requestResult(Answered result) {
         return RequestResultMessage.newBuilder()
                 .setRevision(result.revision().value())
                 .setAt(Scalars.toMessage(result.at()))

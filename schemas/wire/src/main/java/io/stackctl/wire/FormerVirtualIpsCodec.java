@@ -1,14 +1,14 @@
 package io.stackctl.wire;
 
-import io.stackctl.spec.Ipv4Address;
+import io.stackctl.cluster.FormerVirtualIps;
 import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.SpecVersion;
-import io.stackctl.spec.NetworkAttachment;
-import io.stackctl.spec.ServiceSpec;
-import io.stackctl.cluster.FormerVirtualIps;
 import io.stackctl.spec.Immutable;
+import io.stackctl.spec.Ipv4Address;
+import io.stackctl.spec.NetworkAttachment;
 import io.stackctl.spec.NewService;
+import io.stackctl.spec.ServiceSpec;
 import io.stackctl.wire.proto.PutSpecMessage;
 import java.util.List;
 import java.util.Optional;
@@ -36,7 +36,8 @@ final class FormerVirtualIpsCodec {
 
     static PutSpecMessage toMessage(FormerVirtualIps former) {
         List<NetworkAttachment> attachments = former.byNetwork().entrySet().stream()
-                .map(entry -> new NetworkAttachment(entry.getKey(), List.of(), Immutable.emptyMap(), Optional.of(entry.getValue())))
+                .map(entry -> new NetworkAttachment(
+                        entry.getKey(), List.of(), Immutable.emptyMap(), Optional.of(entry.getValue())))
                 .toList();
         return PutSpecMessage.newBuilder()
                 .setKey(KeyCodec.toMessage(key(former.service())))

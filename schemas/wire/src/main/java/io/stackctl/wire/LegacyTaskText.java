@@ -125,9 +125,6 @@ public final class LegacyTaskText {
         if (foreignWriter(text).isPresent()) {
             return TaskWarning.Kind.FOREIGN_WRITER;
         }
-        if (text.equals(TaskWarning.IGNORED_FAILURE.text())) {
-            return TaskWarning.Kind.IGNORED_FAILURE;
-        }
         return text.startsWith("a task was started by an earlier version, and its Docker socket")
                 ? TaskWarning.Kind.OUTDATED_SOCKET
                 : TaskWarning.Kind.OTHER;

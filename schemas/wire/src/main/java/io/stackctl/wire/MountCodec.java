@@ -1,6 +1,5 @@
 package io.stackctl.wire;
 
-import java.util.List;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.wire.proto.BindMessage;
 import io.stackctl.wire.proto.MountSpecMessage;
@@ -8,6 +7,7 @@ import io.stackctl.wire.proto.NamedPipeMessage;
 import io.stackctl.wire.proto.TmpfsMessage;
 import io.stackctl.wire.proto.VolumeDriverMessage;
 import io.stackctl.wire.proto.VolumeMessage;
+import java.util.List;
 
 /** Converts container mounts to and from messages. */
 final class MountCodec {
@@ -104,6 +104,7 @@ final class MountCodec {
                 message.getTarget(),
                 message.getReadOnly(),
                 message.getSizeBytes(),
-                Decoding.when(message.hasMode(), message.getMode()), List.of());
+                Decoding.when(message.hasMode(), message.getMode()),
+                List.of());
     }
 }

@@ -1,11 +1,10 @@
 package io.stackctl.wire;
 
-import io.stackctl.plan.FieldId;
-import io.stackctl.wire.proto.FieldKindMessage;
 import io.stackctl.plan.DataLoss;
 import io.stackctl.plan.Drift;
 import io.stackctl.plan.Effect;
 import io.stackctl.plan.FieldChange;
+import io.stackctl.plan.FieldId;
 import io.stackctl.plan.ObjectKind;
 import io.stackctl.plan.PlacementPreview;
 import io.stackctl.plan.PlanStep;
@@ -16,6 +15,7 @@ import io.stackctl.wire.proto.DataLossMessage;
 import io.stackctl.wire.proto.DriftMessage;
 import io.stackctl.wire.proto.EffectMessage;
 import io.stackctl.wire.proto.FieldChangeMessage;
+import io.stackctl.wire.proto.FieldKindMessage;
 import io.stackctl.wire.proto.InPlaceMessage;
 import io.stackctl.wire.proto.NodeCountMessage;
 import io.stackctl.wire.proto.PlanActionMessage;
@@ -32,7 +32,8 @@ import java.util.Optional;
 
 /** Converts plans to and from messages for clients. The state changes that execute a plan are omitted. */
 public final class PlanCodec {
-    private static final EnumTable<FieldId.Kind, FieldKindMessage> FIELD_KIND = EnumTable.of(FieldId.Kind.class, FieldKindMessage.class, "FIELD_KIND_");
+    private static final EnumTable<FieldId.Kind, FieldKindMessage> FIELD_KIND =
+            EnumTable.of(FieldId.Kind.class, FieldKindMessage.class, "FIELD_KIND_");
 
     private PlanCodec() {}
 
@@ -240,7 +241,9 @@ public final class PlanCodec {
 
     private static FieldChangeMessage toMessage(FieldChange field) {
         var message = FieldChangeMessage.newBuilder()
-                .setField(field.path()).setKind(FIELD_KIND.toMessage(field.id().kind())).setKindName(field.id().name())
+                .setField(field.path())
+                .setKind(FIELD_KIND.toMessage(field.id().kind()))
+                .setKindName(field.id().name())
                 .setHidden(field.hidden())
                 .setReplacesTasks(field.replacesTasks());
         field.before().ifPresent(message::setBefore);
@@ -253,8 +256,11 @@ public final class PlanCodec {
                 message.getField(),
                 Decoding.when(message.hasBefore(), message.getBefore()),
                 Decoding.when(message.hasAfter(), message.getAfter()),
-                message.getHidden(), message.getReplacesTasks(),
-   message.getKind() == FieldKindMessage.FIELD_KIND_UNSPECIFIED ? idInFormat13(message.getField()) : new FieldId(FIELD_KIND.fromMessage(message.getKind()), message.getKindName()));
+                message.getHidden(),
+                message.getReplacesTasks(),
+                message.getKind() == FieldKindMessage.FIELD_KIND_UNSPECIFIED
+                        ? idInFormat13(message.getField())
+                        : new FieldId(FIELD_KIND.fromMessage(message.getKind()), message.getKindName()));
     }
 
     /** These are the paths that 1.5.0 sends, whatever this version displays. */

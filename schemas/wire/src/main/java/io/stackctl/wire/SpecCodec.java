@@ -1,7 +1,5 @@
 package io.stackctl.wire;
 
-import java.util.TreeMap;
-import java.util.List;
 import io.stackctl.spec.EndpointMode;
 import io.stackctl.spec.Lease;
 import io.stackctl.spec.Mode;
@@ -25,6 +23,8 @@ import io.stackctl.wire.proto.ScheduleMessage;
 import io.stackctl.wire.proto.ScheduleOverlapMessage;
 import io.stackctl.wire.proto.ServiceSpecMessage;
 import io.stackctl.wire.proto.StackSpecMessage;
+import java.util.List;
+import java.util.TreeMap;
 
 /** Converts stack and service specs to and from messages. */
 public final class SpecCodec {
@@ -37,9 +37,9 @@ public final class SpecCodec {
             EnumTable.of(Schedule.Overlap.class, ScheduleOverlapMessage.class, "SCHEDULE_OVERLAP_");
 
     /** The encoding of {@link ServiceSpec#repairs} since 1.5.0: a service label with the names, separated by commas. */
-private static final String REPAIRS_LABEL = "io.stackctl.repairs";
+    private static final String REPAIRS_LABEL = "io.stackctl.repairs";
 
-private SpecCodec() {}
+    private SpecCodec() {}
 
     public static StackSpecMessage toMessage(StackSpec spec) {
         var message = StackSpecMessage.newBuilder()
@@ -71,8 +71,10 @@ private SpecCodec() {}
     }
 
     public static ServiceSpecMessage toMessage(ServiceSpec spec) {
-var labels = new TreeMap<>(spec.labels());
-if (!spec.repairs().isEmpty()) { labels.put(REPAIRS_LABEL, String.join(",", spec.repairs())); }
+        var labels = new TreeMap<>(spec.labels());
+        if (!spec.repairs().isEmpty()) {
+            labels.put(REPAIRS_LABEL, String.join(",", spec.repairs()));
+        }
         var message = ServiceSpecMessage.newBuilder()
                 .setName(spec.name())
                 .addAllLabels(Pairs.toMessages(labels))
@@ -101,8 +103,10 @@ if (!spec.repairs().isEmpty()) { labels.put(REPAIRS_LABEL, String.join(",", spec
 
     static ServiceSpec read(ServiceSpecMessage message) throws DecodeException {
         var labels = new TreeMap<>(Pairs.fromMessages(message.getLabelsList()));
-String repairs = labels.remove(REPAIRS_LABEL);
-return new ServiceSpec(message.getName(), labels,
+        String repairs = labels.remove(REPAIRS_LABEL);
+        return new ServiceSpec(
+                message.getName(),
+                labels,
                 ContainerCodec.read(message.getContainer()),
                 mode(message.getMode()),
                 PlacementCodec.read(message.getResources()),
@@ -120,7 +124,8 @@ return new ServiceSpec(message.getName(), labels,
                 Decoding.when(message.hasSchedule(), message.getSchedule(), SpecCodec::schedule),
                 message.getSubmittedCount() == 0
                         ? SubmittedForm.NONE
-                        : new SubmittedForm(Pairs.fromMessages(message.getSubmittedList())), repairs == null ? List.of() : List.of(repairs.split(",", -1)));
+                        : new SubmittedForm(Pairs.fromMessages(message.getSubmittedList())),
+                repairs == null ? List.of() : List.of(repairs.split(",", -1)));
     }
 
     private static ScheduleMessage schedule(Schedule schedule) {

@@ -1,10 +1,10 @@
 package io.stackctl.wire;
 
-import io.stackctl.cluster.RevisionServices;
 import io.stackctl.cluster.Acceptance;
 import io.stackctl.cluster.CanarySize;
 import io.stackctl.cluster.ConfigId;
 import io.stackctl.cluster.NetworkId;
+import io.stackctl.cluster.RevisionServices;
 import io.stackctl.cluster.SecretId;
 import io.stackctl.cluster.SourceRepository;
 import io.stackctl.cluster.Stack;
@@ -136,7 +136,8 @@ public final class StackCodec {
                 message.getAuthor(),
                 message.getMessage(),
                 Decoding.when(message.hasGitRevision(), message.getGitRevision()),
-                Decoding.when(message.hasRestores(), message.getRestores()), RevisionServices.of(Decoding.toMap(
+                Decoding.when(message.hasRestores(), message.getRestores()),
+                RevisionServices.of(Decoding.toMap(
                         message.getServicesList(), StackServiceMessage::getName, row -> KeyCodec.read(row.getSpec()))),
                 Decoding.each(message.getNetworksList(), NetworkId::new),
                 Decoding.each(message.getSecretsList(), SecretId::new),

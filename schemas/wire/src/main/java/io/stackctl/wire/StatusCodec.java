@@ -15,6 +15,7 @@ import io.stackctl.wire.proto.TaskActivityMessage;
 import io.stackctl.wire.proto.TaskWarningMessage;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** Converts the task statuses that agents report to and from messages. */
 public final class StatusCodec {
@@ -41,13 +42,14 @@ public final class StatusCodec {
                         .setPort(binding.port())
                         .setAddress(binding.address()));
         status.storedError().ifPresent(error -> TaskReasonCodec.write(error, message));
-        status.typedWarnings().forEach(warning -> message.addWarningKinds(toMessage(warning.kind())));
-        for (int index = 0; index < status.typedWarnings().size(); index++) {
-            if (status.typedWarnings().get(index).kind() == TaskWarning.Kind.IGNORED_FAILURE) {
-                message.addIgnoredFailures(index);
-            }
-            ForeignWriter writer =
-                    status.typedWarnings().get(index).storedWriter().orElse(null);
+        // Managers and clients of format 13 know an ignored failure only as a warning with a mark.
+        List<TaskWarning> warnings = status.shownWarnings();
+        if (status.failureIgnored()) {
+            message.addIgnoredFailures(0);
+        }
+            warnings.forEach(warning -> message.addWarningKinds(toMessage(warning.kind())));
+        for (int index = 0; index < warnings.size(); index++) {
+            ForeignWriter writer = warnings.get(index).storedWriter().orElse(null);
             if (writer != null) {
                 message.addForeignWriters(ForeignWriterMessage.newBuilder()
                         .setWarning(index)
@@ -76,7 +78,7 @@ public final class StatusCodec {
 
     private static TaskWarningMessage toMessage(TaskWarning.Kind kind) {
         return switch (kind) {
-            case FOREIGN_WRITER, IGNORED_FAILURE -> TaskWarningMessage.TASK_WARNING_UNTYPED;
+            case FOREIGN_WRITER -> TaskWarningMessage.TASK_WARNING_UNTYPED;
             case OUTDATED_SOCKET -> TaskWarningMessage.TASK_WARNING_OUTDATED_SOCKET;
             case OTHER -> TaskWarningMessage.TASK_WARNING_OTHER;
         };
@@ -132,7 +134,7 @@ public final class StatusCodec {
                 ports,
                 HealthResults.of(
                         Decoding.when(message.hasFailedCheck(), message.getFailedCheck()), message.getPassedCheck()),
-                message.hasHeld() ? message.getHeld() : impliesHold(phase, ports));
+                message.hasHeld() ? message.getHeld() : impliesHold(phase, ports), IntStream.range(0, message.getWarningsCount()).anyMatch(index -> marksIgnoredFailure(message, index)));
     }
 
     /** This is the only way in which formats before 14 express a hold. */
@@ -161,11 +163,7 @@ public final class StatusCodec {
             TaskWarningMessage kind = index < message.getWarningKindsCount()
                     ? message.getWarningKinds(index)
                     : TaskWarningMessage.TASK_WARNING_UNTYPED;
-            String text = message.getWarnings(index);
-            warnings.add(
-                    message.getIgnoredFailuresList().contains(index)
-                            ? new TaskWarning(TaskWarning.Kind.IGNORED_FAILURE, text)
-                            : warning(kind, text));
+            warnings.add(warning(kind, message.getWarnings(index)));
         }
         for (ForeignWriterMessage writer : message.getForeignWritersList()) {
             int index = writer.getWarning();
@@ -178,7 +176,18 @@ public final class StatusCodec {
                             .warning()
                             .withText(message.getWarnings(index)));
         }
-        return warnings;
+        return IntStream.range(0, warnings.size())
+                .filter(index -> !marksIgnoredFailure(message, index))
+                .mapToObj(warnings::get)
+                .toList();
+    }
+
+    /** Formats before 13 hold only the text of the warning. */
+    private static boolean marksIgnoredFailure(StatusMessage message, int index) {
+        boolean untyped = index >= message.getWarningKindsCount()
+                || message.getWarningKinds(index) == TaskWarningMessage.TASK_WARNING_UNTYPED;
+        return message.getIgnoredFailuresList().contains(index)
+                || (untyped && message.getWarnings(index).equals(TaskWarning.IGNORED_FAILURE.text()));
     }
 
     private static Status.HostPort hostPort(HostPortMessage message) throws DecodeException {

@@ -15,7 +15,6 @@ import io.stackctl.cluster.RequestId;
 import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Stack;
-import io.stackctl.cluster.Status;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.Transaction;
 import io.stackctl.cluster.reason.Advice;
@@ -119,11 +118,6 @@ class CodecRoundTripTest {
                             List.of(records.next(Transaction.Origin.class)))),
                     written);
         }
-        // A warning without empty components is always about a foreign writer.
-        collect(
-                StatusCodec.toMessage(Status.of(Phase.FAILED, Instant.EPOCH, "failed")
-                        .withTypedWarnings(List.of(TaskWarning.IGNORED_FAILURE))),
-                written);
         // The length of a problem is written only if the text would be split elsewhere.
         var advice = Advice.of("a; b");
         var records = RandomRecords.full(new Random(1));

@@ -42,8 +42,8 @@ final class ContainerDraft {
     private final ContainerSpec original;
 
     /** Flags edit the options of a tmpfs as a label. */
-ContainerDraft(ContainerSpec container) {
-ContainerSpec spec = TmpfsLabels.encode(container);
+    ContainerDraft(ContainerSpec container) {
+        ContainerSpec spec = TmpfsLabels.encode(container);
         original = spec;
         image = spec.image();
         var command = spec.command();

@@ -84,6 +84,7 @@ final class MountFlag {
                 target,
                 readOnly,
                 size.isPresent() ? Values.bytes(size.get()) : 0,
-                mode.isPresent() ? Optional.of(FileFlags.mode(mode.get())) : Optional.empty(), List.of());
+                mode.isPresent() ? Optional.of(FileFlags.mode(mode.get())) : Optional.empty(),
+                List.of());
     }
 }

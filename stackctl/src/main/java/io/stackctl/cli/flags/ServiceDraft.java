@@ -107,6 +107,7 @@ final class ServiceDraft {
                 forceUpdate,
                 original.preDeploy(),
                 original.schedule(),
-                original.submitted(), original.repairs());
+                original.submitted(),
+                original.repairs());
     }
 }

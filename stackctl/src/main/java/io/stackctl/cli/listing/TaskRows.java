@@ -218,7 +218,7 @@ public final class TaskRows {
     }
 
     private List<TaskWarning> warnings(NamedTask entry) {
-        var warnings = new ArrayList<>(entry.task().status().typedWarnings());
+        var warnings = new ArrayList<>(entry.task().status().shownWarnings());
         StrandedVolumes.warning(
                         entry.task(),
                         spec(entry),

@@ -1,10 +1,10 @@
 package io.stackctl.cli.flags;
 
-import io.stackctl.option.TmpfsLabels;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stackctl.convert.NewService;
+import io.stackctl.option.TmpfsLabels;
 import io.stackctl.spec.FileReference;
 import io.stackctl.spec.Healthcheck;
 import io.stackctl.spec.Mode;
@@ -117,8 +117,11 @@ class ServiceFlagsTest {
         String label = TmpfsLabels.label("/cache");
         var spec = create("--mount", "type=tmpfs,target=/cache", "--container-label", label + "=uid=33");
         assertThat(update(spec, "--mount-add", "type=tmpfs,target=/cache,tmpfs-size=1m")
-                        .container().mounts()).containsExactly(new MountSpec.Tmpfs("/cache", false, 1L << 20, Optional.empty(), List.of("uid=33")));
-assertThat(update(spec, "--container-label-rm", label).container().mounts()).containsExactly(new MountSpec.Tmpfs("/cache", false, 0, Optional.empty(), List.of()));
+                        .container()
+                        .mounts())
+                .containsExactly(new MountSpec.Tmpfs("/cache", false, 1L << 20, Optional.empty(), List.of("uid=33")));
+        assertThat(update(spec, "--container-label-rm", label).container().mounts())
+                .containsExactly(new MountSpec.Tmpfs("/cache", false, 0, Optional.empty(), List.of()));
         assertThat(update(spec, "--mount-rm", "/cache").container().labels()).doesNotContainKey(label);
         assertThat(update(spec, "--mount-add", "source=cache,target=/cache")
                         .container()

@@ -118,7 +118,8 @@ public final class AlteredRecords {
                 spec.forceUpdate(),
                 spec.preDeploy(),
                 spec.schedule(),
-                SubmittedForm.NONE, List.of());
+                SubmittedForm.NONE,
+                List.of());
     }
 
     static ServiceSpec with(ServiceSpec spec, Rollout update, Rollout rollback, Pace pace) {
@@ -145,7 +146,8 @@ public final class AlteredRecords {
                 spec.forceUpdate(),
                 spec.preDeploy(),
                 spec.schedule(),
-                SubmittedForm.NONE, List.of());
+                SubmittedForm.NONE,
+                List.of());
     }
 
     public static ServiceSpec withPort(ServiceSpec spec, int published) {
@@ -169,7 +171,8 @@ public final class AlteredRecords {
                 spec.forceUpdate(),
                 spec.preDeploy(),
                 spec.schedule(),
-                SubmittedForm.NONE, List.of());
+                SubmittedForm.NONE,
+                List.of());
     }
 
     static ServiceState firstSlots(ServiceState service) {

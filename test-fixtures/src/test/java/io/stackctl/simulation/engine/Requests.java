@@ -1,12 +1,12 @@
 package io.stackctl.simulation.engine;
 
-import io.stackctl.cluster.RevisionServices;
 import io.stackctl.cluster.Birth;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Network;
 import io.stackctl.cluster.NetworkId;
 import io.stackctl.cluster.Progress;
+import io.stackctl.cluster.RevisionServices;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.SpecKey;
@@ -260,7 +260,8 @@ public final class Requests {
                 "user",
                 "",
                 Optional.empty(),
-                Optional.empty(), RevisionServices.of(services),
+                Optional.empty(),
+                RevisionServices.of(services),
                 networks,
                 List.of(),
                 List.of(),

@@ -220,7 +220,8 @@ public final class SpecPool {
                 spec.forceUpdate(),
                 spec.preDeploy(),
                 spec.schedule(),
-                SubmittedForm.NONE, List.of());
+                SubmittedForm.NONE,
+                List.of());
     }
 
     private String badImage() {

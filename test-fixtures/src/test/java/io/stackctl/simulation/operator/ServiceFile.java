@@ -317,7 +317,8 @@ public final class ServiceFile {
                 preDeploy.isEmpty() ? List.of() : List.of(Images.COMMAND, preDeploy),
                 Optional.of(new Schedule(EveryMinute.CRON, "UTC", Schedule.Overlap.SKIP, 1))
                         .filter(_ -> kind == Kind.SCHEDULED),
-                SubmittedForm.NONE, List.of());
+                SubmittedForm.NONE,
+                List.of());
     }
 
     private Mode mode() {

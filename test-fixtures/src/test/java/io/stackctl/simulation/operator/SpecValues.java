@@ -240,7 +240,7 @@ final class SpecValues {
         add("container.mounts.Volume.driver.name", List.of("local", "plugin"));
         add("container.mounts.Tmpfs.sizeBytes", List.of(0L, 4096L));
         add("container.mounts.Tmpfs.mode", optional(0700));
-add("container.mounts.Tmpfs.options", list("uid=33"));
+        add("container.mounts.Tmpfs.options", list("uid=33"));
         add("container.{secrets,configs}", list(sample(FileReference.class)));
         add("container.{secrets,configs}.{name,target}", List.of("one", "two"));
         add("container.{secrets,configs}.{uid,gid}", List.of("0", "1000"));

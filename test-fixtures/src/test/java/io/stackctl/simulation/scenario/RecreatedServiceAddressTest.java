@@ -115,7 +115,7 @@ class RecreatedServiceAddressTest {
         }
 
         assertThat(world.state.specs().keys()).noneMatch(key -> key.service().equals(before.id()));
-assertThat(world.state.formerVirtualIps().keys()).doesNotContain(before.id());
+        assertThat(world.state.formerVirtualIps().keys()).doesNotContain(before.id());
     }
 
     private void assertRecreatedWithAddressOf(Service before) {

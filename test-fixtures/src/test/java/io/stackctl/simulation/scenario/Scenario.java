@@ -213,7 +213,10 @@ final class Scenario {
         Violation.unless(state.services().isEmpty(), "services are left: %s", state.services());
         Violation.unless(
                 state.specs().isEmpty(), "specs are left: %s", state.specs().size());
-Violation.unless(state.formerVirtualIps().isEmpty(), "former virtual IPs are left: %s", state.formerVirtualIps().size());
+        Violation.unless(
+                state.formerVirtualIps().isEmpty(),
+                "former virtual IPs are left: %s",
+                state.formerVirtualIps().size());
         Violation.unless(state.networks().isEmpty(), "networks are left: %s", state.networks());
         Violation.unless(state.stacks().isEmpty(), "stacks are left: %s", state.stacks());
     }

@@ -1,9 +1,9 @@
 package io.stackctl.node.agent.task;
 
-import io.stackctl.option.TmpfsLabels;
 import io.stackctl.node.agent.volume.VolumeDirectory;
 import io.stackctl.node.docker.EngineVolumes.Volume;
 import io.stackctl.node.docker.RuntimeFailure;
+import io.stackctl.option.TmpfsLabels;
 import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.ContainerSpec;
 import io.stackctl.spec.ServiceSpec;

@@ -19,7 +19,7 @@ public final class AffectedWorkloads {
             case Change.PutService(var service) -> Optional.of(Workload.of(service));
             case Change.PutSpec(var key, var _) -> Workload.of(state, key.service());
             case Change.PutFormerVirtualIps(var former) -> Workload.of(state, former.service());
-case Change.PutLogins(var logins) -> Workload.of(state, logins.service());
+            case Change.PutLogins(var logins) -> Workload.of(state, logins.service());
             case Change.RemoveLogins(var service) -> Workload.of(state, service);
             case Change.PutTask(var task) -> Workload.of(state, task.service());
             default -> Optional.empty();

@@ -62,7 +62,8 @@ public final class StatusReports {
                 reported.ports(),
                 reported.health()
                         .withFailedCheck(reported.health().failedCheck().map(HealthCheckOutput::line)),
-                /* held= */ false);
+                /* held= */ false,
+                false);
     }
 
     private static SortedMap<String, String> limited(SortedMap<String, String> reported) {

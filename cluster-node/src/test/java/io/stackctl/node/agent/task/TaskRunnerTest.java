@@ -390,7 +390,8 @@ class TaskRunnerTest {
 
     @Test
     void aRelativeTargetRejectsTheTask() {
-        bench.follow(nodeState(1).with(task("t1").mount(new MountSpec.Tmpfs("data", false, 0, Optional.empty(), List.of()))));
+        bench.follow(nodeState(1)
+                .with(task("t1").mount(new MountSpec.Tmpfs("data", false, 0, Optional.empty(), List.of()))));
 
         assertThat(bench.await("t1", Phase.REJECTED).error())
                 .contains("invalid mount target, must be an absolute path: data");

@@ -232,9 +232,9 @@ class ContainerRequestTest {
     @Test
     void aTmpfsGetsItsSupportedOptionsEvenIfItsTargetIsATemplate() throws RuntimeFailure {
         var task = AssignmentBuilder.task("t1")
-                .mount(new MountSpec.Tmpfs("/{{.Task.ID}}", true, 1024, Optional.of(0700), List.of("uid=33", "rbind", "exec")))
+                .mount(new MountSpec.Tmpfs(
+                        "/{{.Task.ID}}", true, 1024, Optional.of(0700), List.of("uid=33", "rbind", "exec")))
                 .mount(new MountSpec.Tmpfs("/plain", false, 0, Optional.empty(), List.of()))
-                
                 .build();
         var template = new TaskTemplate(task, OWNER.node(), () -> new FakeRuntime(OWNER).describe());
 

@@ -1,7 +1,7 @@
 package io.stackctl.wire.engine;
 
-import io.stackctl.option.TmpfsLabels;
 import io.stackctl.option.NumberOption;
+import io.stackctl.option.TmpfsLabels;
 import io.stackctl.spec.Command;
 import io.stackctl.spec.ContainerSpec;
 import io.stackctl.spec.ContentVersion;
@@ -62,7 +62,9 @@ final class ContainerReader {
                 throw new SpecException(
                         "ContainerSpec: invalid " + option.engineField() + " " + value + ": " + problem.get());
             }
-            spec = value == 0 ? spec : option.set(spec, value); } return TmpfsLabels.decode(spec);
+            spec = value == 0 ? spec : option.set(spec, value);
+        }
+        return TmpfsLabels.decode(spec);
     }
 
     private Command command(RequestObject container) throws SpecException {

@@ -41,7 +41,8 @@ final class MountReader {
                         target,
                         readOnly,
                         options.number("SizeBytes"),
-                        mode == 0 ? Optional.empty() : Optional.of(mode), List.of());
+                        mode == 0 ? Optional.empty() : Optional.of(mode),
+                        List.of());
             }
             case "npipe" -> new MountSpec.NamedPipe(mount.text("Source"), target, readOnly);
             default ->

@@ -72,7 +72,8 @@ public final class SpecReader {
                 task.number("ForceUpdate"),
                 previous.preDeploy(),
                 previous.schedule(),
-                SubmittedForm.NONE, previous.repairs());
+                SubmittedForm.NONE,
+                previous.repairs());
         SwarmRules.check(read, previous);
         return read;
     }

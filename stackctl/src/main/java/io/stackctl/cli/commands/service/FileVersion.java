@@ -1,6 +1,5 @@
 package io.stackctl.cli.commands.service;
 
-import io.stackctl.plan.FieldId;
 import io.stackctl.cli.build.ProjectImages;
 import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.Requests;
@@ -12,6 +11,7 @@ import io.stackctl.cli.compose.ServiceInFile;
 import io.stackctl.cli.compose.StackInput;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
+import io.stackctl.plan.FieldId;
 import io.stackctl.plan.ImageCatalog;
 import io.stackctl.plan.ObjectKind;
 import io.stackctl.plan.PlanStep;

@@ -1,11 +1,11 @@
 package io.stackctl.cli.commands.service;
 
-import io.stackctl.plan.FieldId;
 import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.Requests;
 import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.client.state.ContentKind;
 import io.stackctl.cluster.Bytes;
+import io.stackctl.plan.FieldId;
 import io.stackctl.plan.ObjectKind;
 import io.stackctl.plan.PlanStep;
 import io.stackctl.plan.StackPlan;
@@ -52,7 +52,8 @@ final class RunContents {
 
     private void addIfChanged(ContentKind kind, String name, Map<String, Bytes> contents, Optional<String> templating) {
         Bytes content = contents.get(name);
-        if (content != null && (deployedVersion(kind, name).isEmpty() || planChanges(plan, deployed.name(), kind, name))) {
+        if (content != null
+                && (deployedVersion(kind, name).isEmpty() || planChanges(plan, deployed.name(), kind, name))) {
             changed.add(new Changed(kind, name, content, templating));
         }
     }
@@ -65,7 +66,8 @@ final class RunContents {
                         && step.subject().kind() == objectKind
                         && step.subject().name().equals(name));
         return hasNewVersion
-                || FileVersion.changedField(plan, service, kind == ContentKind.SECRET ? FieldId.secret(name) : FieldId.config(name))
+                || FileVersion.changedField(
+                                plan, service, kind == ContentKind.SECRET ? FieldId.secret(name) : FieldId.config(name))
                         .isPresent();
     }
 

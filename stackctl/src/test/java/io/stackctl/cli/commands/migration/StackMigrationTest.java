@@ -1,6 +1,5 @@
 package io.stackctl.cli.commands.migration;
 
-import io.stackctl.cluster.RevisionServices;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cli.FakeCluster;
@@ -10,6 +9,7 @@ import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.GlobalOptions;
 import io.stackctl.cli.framework.Terminal;
 import io.stackctl.cli.wait.WaitOptions;
+import io.stackctl.cluster.RevisionServices;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.spec.Immutable;
 import io.stackctl.view.StackPhase;
@@ -38,7 +38,8 @@ class StackMigrationTest {
                     "tester",
                     message,
                     Optional.empty(),
-                    Optional.empty(), RevisionServices.of(new TreeMap<>()),
+                    Optional.empty(),
+                    RevisionServices.of(new TreeMap<>()),
                     List.of(),
                     List.of(),
                     List.of(),

@@ -36,15 +36,21 @@ class FileVersionTest {
 
     private static void assertFindsChanges(StackPlan plan) {
         assertThat(FileVersion.changedImage(plan, "web")).contains("web:2");
-        assertThat(RunContents.planChanges(plan, "web", ContentKind.SECRET, "key")).isTrue();
-        assertThat(RunContents.planChanges(plan, "web", ContentKind.CONFIG, "site")).isTrue();
-        assertThat(RunContents.planChanges(plan, "web", ContentKind.CONFIG, "key")).isFalse();
-        assertThat(RunContents.planChanges(plan, "db", ContentKind.SECRET, "key")).isFalse();
+        assertThat(RunContents.planChanges(plan, "web", ContentKind.SECRET, "key"))
+                .isTrue();
+        assertThat(RunContents.planChanges(plan, "web", ContentKind.CONFIG, "site"))
+                .isTrue();
+        assertThat(RunContents.planChanges(plan, "web", ContentKind.CONFIG, "key"))
+                .isFalse();
+        assertThat(RunContents.planChanges(plan, "db", ContentKind.SECRET, "key"))
+                .isFalse();
     }
 
     private static StackPlan plan(Consumer<FieldChangeMessage.Builder> edit) throws DecodeException {
         var change = new PlanStep.Change(
-                new Subject(ObjectKind.SERVICE, "web", "id"), SpecDiff.between(web("1"), web("2")).fields(), new Effect.Scaled(1, 1));
+                new Subject(ObjectKind.SERVICE, "web", "id"),
+                SpecDiff.between(web("1"), web("2")).fields(),
+                new Effect.Scaled(1, 1));
         var step = PlanCodec.toMessage(change).toBuilder();
         step.getChangesBuilderList().forEach(edit);
         return ResponseCodec.plan(PlanMessage.newBuilder().addSteps(step).build());
