@@ -6,7 +6,6 @@ import io.stackctl.cluster.BackupStatus.Kind;
 import io.stackctl.cluster.BackupStatus.Subject;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
-import io.stackctl.cluster.format.Feature;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -20,10 +19,6 @@ public final class RepositoryDamage {
     private static final Subject CHECK = Subject.of(Kind.CHECK);
 
     private RepositoryDamage() {}
-
-    public static boolean canBeStored(ClusterState state) {
-        return Feature.REPOSITORY_DAMAGE.existsIn(state.settings().format());
-    }
 
     public static boolean isDamage(BackupStatus status) {
         return status.subject().equals(CHECK)

@@ -19,8 +19,6 @@ public record BackupRepository(
         Bytes encryptedCredentials,
         Mode mode,
         Optional<String> defaultPolicy) {
-    /** The first log format that stores backups. Every daemon that supports this format can also take backups. */
-    public static final int FORMAT = 8;
 
     /** What the cluster may do with the repository. */
     public enum Mode {

@@ -1,7 +1,6 @@
 package io.stackctl.cluster;
 
 import io.stackctl.cluster.copy.ClusterSettingsCopy;
-import io.stackctl.cluster.format.Feature;
 import io.stackctl.cluster.lineage.BackupLines;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Subnet;
@@ -125,21 +124,6 @@ public record ClusterSettings(
                 false,
                 false,
                 BackupLines.NONE);
-    }
-
-    /** Whether networks can span nodes. Requires a log format in which every manager can store the necessary state. */
-    public boolean supportsMultiNodeNetworks() {
-        return Feature.MULTI_NODE_NETWORKS.existsIn(format);
-    }
-
-    /** Whether every manager can store the locations of volumes. */
-    public boolean locatesVolumes() {
-        return Feature.VOLUME_LOCATIONS.existsIn(format);
-    }
-
-    /** Whether every manager can store {@link #rotatesLogs} and {@link #cleansImages}. */
-    public boolean storesDiskLimits() {
-        return Feature.DISK_LIMITS.existsIn(format);
     }
 
     public ClusterSettings withLogRotation(boolean rotates) {

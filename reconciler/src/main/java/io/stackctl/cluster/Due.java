@@ -13,7 +13,4 @@ import java.util.Optional;
  */
 public record Due(Instant at, String cronWithZone, Optional<Instant> lastRun) {
     public static final Instant NEVER = Instant.MIN;
-
-    /** The first log format that stores {@link #lastRun}. */
-    public static final int LAST_RUN_FORMAT = 8;
 }

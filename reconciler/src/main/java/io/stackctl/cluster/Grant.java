@@ -15,12 +15,6 @@ import java.util.regex.Pattern;
 public record Grant(Role role, List<String> stacks, List<String> allowances) {
     public static final Grant ADMIN = new Grant(Role.ADMIN, List.of(), List.of());
 
-    /**
-     * The first log format that stores grants and which client made a change. Older managers treat every client as an
-     * admin.
-     */
-    public static final int FORMAT = 7;
-
     private static final int MAX_ENTRIES = 100;
     private static final int MAX_ALLOWANCE_LENGTH = 512;
     private static final Pattern STACK = Pattern.compile("[a-zA-Z0-9_.*-]{1,128}");

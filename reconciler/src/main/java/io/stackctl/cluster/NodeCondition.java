@@ -11,9 +11,6 @@ import java.util.Locale;
  * @param since when the leader first stored a condition of this kind; a new message does not change it
  */
 public record NodeCondition(Kind kind, Advice advice, Instant since) {
-    /** The first log format that stores conditions. */
-    public static final int FORMAT = 8;
-
     /** The maximum characters of a message. */
     public static final int MAX_MESSAGE_LENGTH = 500;
 

@@ -26,9 +26,6 @@ public record StoredImage(
         Instant pushedAt,
         Optional<Instant> heldUntil) {
 
-    /** The first log format that records images. Every daemon that supports this format can also load stored images. */
-    public static final int FORMAT = 7;
-
     /** The stack name that marks an image as usable by every stack. */
     public static final String SHARED = "";
 

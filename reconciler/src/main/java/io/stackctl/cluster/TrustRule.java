@@ -28,8 +28,6 @@ public record TrustRule(
         Duration life,
         List<String> events,
         Optional<String> workflow) {
-    /** The first log format that stores events and workflows. */
-    public static final int TRIGGER_FORMAT = 8;
 
     public static final Duration LIFE = Duration.ofHours(1);
     private static final Duration MIN_VALIDITY = Duration.ofMinutes(5);
@@ -103,7 +101,7 @@ public record TrustRule(
                 .orElse(true);
     }
 
-    /** Whether the rule has a condition that log formats before {@link #TRIGGER_FORMAT} cannot store. */
+    /** Whether the rule has a condition on the event or the workflow. */
     public boolean restrictsTrigger() {
         return !events.isEmpty() || workflow.isPresent();
     }

@@ -21,8 +21,6 @@ public record Webhook(
         List<ClusterProblem> openProblems,
         List<Notification> queue,
         Deliveries deliveries) {
-    /** The first log format that stores webhooks. */
-    public static final int FORMAT = 8;
 
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_.-]{0,39}");
 

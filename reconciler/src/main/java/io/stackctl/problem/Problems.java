@@ -50,7 +50,7 @@ public final class Problems {
 
     /**
      * Runs the sources that need only nodes, stacks, services, tasks and backup statuses. A client can list those if the
-     * managers are too old to list their problems.
+     * manager does not list its problems.
      */
     public static Problems ofListedObjects(ClusterState state, Instant now, Instant wallTime, HealthyServices cache) {
         Problems found = ofNodesAndQuarantines(state);

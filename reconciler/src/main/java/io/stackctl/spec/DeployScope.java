@@ -10,8 +10,6 @@ import java.util.List;
  * @param allowances the arguments of {@code --allow}
  */
 public record DeployScope(List<String> stacks, List<String> allowances) {
-    /** The first log format version that stores these permissions. */
-    public static final int FORMAT = 8;
 
     public DeployScope {
         stacks = List.copyOf(stacks);

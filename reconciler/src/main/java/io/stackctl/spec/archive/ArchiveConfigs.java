@@ -19,9 +19,6 @@ public final class ArchiveConfigs {
     /** The templating driver of an archive. */
     public static final String DRIVER = "stackctl-archive";
 
-    /** The minimum log format version that a node needs to unpack archives. */
-    public static final int FORMAT = 7;
-
     /** The config label with the bind mount's source path, relative to the project directory. */
     public static final String SOURCE_LABEL = SourceLabel.LABEL;
 
@@ -39,13 +36,7 @@ public final class ArchiveConfigs {
      */
     public static final int SYNCED = 0664;
 
-    /**
-     * The minimum log format version that a node needs to write archives to volumes, and to mount subpaths of those
-     * volumes with any engine version.
-     */
-    public static final int SYNC_FORMAT = 8;
-
-    /** The name of the stored images that hold the contents of large archives. They need {@link #SYNC_FORMAT}. */
+    /** The name of the stored images that hold the contents of large archives.  */
     public static final String IMAGE_NAME = "stackctl-project-files:latest";
 
     private static final String IMAGE_PREFIX = StoredReference.PREFIX + IMAGE_NAME + "@sha256:";
@@ -120,18 +111,6 @@ public final class ArchiveConfigs {
                         ? Stream.of(volume)
                         : Stream.empty())
                 .toList();
-    }
-
-    /**
-     * Whether the container needs {@link #SYNC_FORMAT}. This also works before the versions of its configs are
-     * resolved.
-     */
-    public static boolean needsSyncFormat(ContainerSpec container) {
-        return projectVolumes(container).stream()
-                .anyMatch(volume -> volume.subpath().isPresent()
-                        || container.configs().stream()
-                                .anyMatch(config -> config.mode() == SYNCED
-                                        && config.target().equals(volume.target())));
     }
 
     public static boolean isWritable(FileReference config) {

@@ -11,9 +11,6 @@ public enum RunAttachment {
     OUTPUT,
     INPUT_AND_OUTPUT;
 
-    /** The lowest log format of a daemon that supports attached runs. */
-    public static final int FORMAT = 9;
-
     private static final String LABEL = "io.stackctl.attach";
 
     public static RunAttachment of(ServiceSpec spec) {

@@ -19,8 +19,6 @@ import java.util.TreeSet;
  * replaces the tasks, and a one-off task inherits them.
  */
 public final class SharedNamespaces {
-    /** The minimum log format version that a daemon must support to join namespaces and to co-locate services. */
-    public static final int FORMAT = 8;
 
     private static final String PREFIX = "io.stackctl.join.";
 

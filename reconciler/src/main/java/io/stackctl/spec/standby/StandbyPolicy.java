@@ -19,8 +19,6 @@ import java.util.regex.Pattern;
  * @param lease whether writers must have stopped before their successors start
  */
 public record StandbyPolicy(Duration interval, boolean automatic, Duration maxAge, Duration nodeWait, boolean lease) {
-    /** The log format that added standbys. */
-    public static final int FORMAT = 9;
 
     /** The prefix of the service label. It is followed by the volume's path in the container. */
     public static final String LABEL = "io.stackctl.standby.";

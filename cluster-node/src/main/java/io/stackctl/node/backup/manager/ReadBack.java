@@ -79,9 +79,6 @@ record ReadBack(Operation operation) {
     private StatusException recordDamage(String name, String cause) throws StatusException, InterruptedException {
         operation.store(
                 "record damage in " + name, state -> RepositoryDamage.record(state, name, Instant.now(), cause));
-        if (!RepositoryDamage.canBeStored(operation.state())) {
-            operation.warn("the cluster does not remember damage until every manager is upgraded");
-        }
         return Refusals.refused(RepositoryDamage.message(name) + "\n" + cause);
     }
 }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.stackctl.cluster.BackupRepository;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Limits;
@@ -12,6 +11,7 @@ import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.RequestId;
+import io.stackctl.cluster.format.Feature;
 import io.stackctl.fixtures.LargeCluster;
 import io.stackctl.node.control.loop.RandomIds;
 import io.stackctl.node.control.loop.Request;
@@ -75,7 +75,7 @@ class ClusterLimitsTest {
     @Test
     void removingAVolumeMakesRoomAtTheLimit() {
         NodeId node = FULL.nodes().keys().findFirst().orElseThrow();
-        ClusterState full = FULL.with(new Change.PutSettings(FULL.settings().withFormat(BackupRepository.FORMAT)))
+        ClusterState full = FULL.with(new Change.PutSettings(FULL.settings().withFormat(Feature.MINIMUM_FORMAT)))
                 .with(IntStream.range(0, Limits.VOLUMES)
                         .<Change>mapToObj(number -> new Change.PutVolume(
                                 LocalVolume.named("v" + number).with(node, LocalVolume.Copy.CURRENT)))

@@ -7,6 +7,7 @@ import io.stackctl.cluster.ClusterSettings;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Due;
 import io.stackctl.cluster.RequestId;
+import io.stackctl.cluster.format.Feature;
 import io.stackctl.fixtures.Await;
 import io.stackctl.fixtures.SpecBuilder;
 import io.stackctl.fixtures.node.MemoryStore;
@@ -31,8 +32,8 @@ class ClockStepTest {
     private static final Duration LIMIT = Duration.ofSeconds(20);
 
     private volatile Duration offset = Duration.between(Instant.now(), Instant.parse("2030-01-01T02:49:00Z"));
-    private final MemoryStore store = new MemoryStore(
-            ClusterState.EMPTY.with(new Change.PutSettings(ClusterSettings.INITIAL.withFormat(Due.LAST_RUN_FORMAT))));
+    private final MemoryStore store = new MemoryStore(ClusterState.EMPTY.with(
+            new Change.PutSettings(ClusterSettings.INITIAL.withFormat(Feature.MINIMUM_FORMAT))));
     private final CompletableFuture<Throwable> fatal = new CompletableFuture<>();
     private final ControlLoop loop = new ControlLoop(
             store,

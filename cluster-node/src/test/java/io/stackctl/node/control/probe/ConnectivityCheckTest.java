@@ -7,6 +7,7 @@ import io.stackctl.cluster.ClusterSettings;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.format.Feature;
 import io.stackctl.node.agent.probe.ConnectivityProber;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Ipv4Address;
@@ -29,7 +30,8 @@ class ConnectivityCheckTest {
 
     private final Map<NodeId, ConnectivityProber> probers = new ConcurrentHashMap<>();
     private final AtomicReference<ConnectivityCheck> survey = new AtomicReference<>();
-    private ClusterState state = ClusterState.EMPTY.with(new Change.PutSettings(ClusterSettings.INITIAL.withFormat(2)));
+    private ClusterState state =
+            ClusterState.EMPTY.with(new Change.PutSettings(ClusterSettings.INITIAL.withFormat(Feature.MINIMUM_FORMAT)));
 
     private static NodeId id(String name) {
         return new NodeId(name);

@@ -20,8 +20,6 @@ import java.util.stream.Stream;
 
 /** Finds the settings with which a standby could not take over. The CLI and the managers both refuse them. */
 public final class StandbyConflicts {
-    public static final String OLD_MANAGERS =
-            "x-standby needs a newer daemon on every manager; upgrade them, or remove the setting";
 
     /** Only the first braces of a line are tried, because trying all of them takes quadratic time. */
     private static final String AFTER_BRACES = "(?m)^(?>.*?\\{\\{).*";

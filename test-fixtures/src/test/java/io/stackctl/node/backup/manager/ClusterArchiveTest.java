@@ -7,6 +7,7 @@ import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.StoredImage;
+import io.stackctl.cluster.format.Feature;
 import io.stackctl.node.agent.ProcessCluster;
 import io.stackctl.node.backup.restic.Restic;
 import io.stackctl.node.backup.restic.TestRepository;
@@ -26,7 +27,7 @@ class ClusterArchiveTest {
     private static ClusterState newCluster(Path root) throws Exception {
         try (var cluster = new ProcessCluster(root)) {
             return cluster.state()
-                    .with(new Change.PutSettings(cluster.state().settings().withFormat(StoredImage.FORMAT)));
+                    .with(new Change.PutSettings(cluster.state().settings().withFormat(Feature.MINIMUM_FORMAT)));
         }
     }
 

@@ -11,6 +11,7 @@ import io.stackctl.fixtures.Await;
 import io.stackctl.node.agent.ProcessCluster;
 import io.stackctl.node.backup.restic.Restic;
 import io.stackctl.node.backup.restic.TestRepository;
+import io.stackctl.node.store.LogFormat;
 import io.stackctl.wire.proto.BackupRepositorySecrets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,7 +44,7 @@ class ReadBackTest {
             Await.until(
                     "the format is current",
                     Duration.ofMinutes(1),
-                    () -> RepositoryDamage.canBeStored(cluster.state()));
+                    () -> cluster.state().settings().format() == LogFormat.HIGHEST);
             var repository = new OpenRepository(
                     "nas",
                     BackupRepositorySecrets.newBuilder().setForNodes(access).build());
