@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  *
  * @param at when the leader processed the report
  * @param activity what the task is doing within its phase
- * @param storedError why the task ended or cannot proceed
+ * @param typedError why the task ended or cannot proceed
  * @param exitCode the exit code of the main process, once it has exited
  * @param container the engine's container ID
  * @param runningSince when the leader first learned that the task was running
@@ -39,7 +39,7 @@ public record Status(
         Phase phase,
         Instant at,
         TaskActivity activity,
-        Optional<TaskError> storedError,
+        Optional<TaskError> typedError,
         Optional<Integer> exitCode,
         Optional<String> container,
         Optional<Instant> runningSince,
@@ -84,7 +84,7 @@ public record Status(
             Phase phase,
             Instant at,
             TaskActivity activity,
-            Optional<TaskError> storedError,
+            Optional<TaskError> typedError,
             Optional<Integer> exitCode,
             Optional<String> container,
             Optional<Instant> runningSince,
@@ -96,7 +96,7 @@ public record Status(
                 phase,
                 at,
                 activity,
-                storedError,
+                typedError,
                 exitCode,
                 container,
                 runningSince,
@@ -132,11 +132,6 @@ public record Status(
         return activity.text();
     }
 
-    /** Why the task ended or cannot proceed. */
-    public Optional<TaskError> typedError() {
-        return storedError;
-    }
-
     /** Whether {@link #typedError} is of the given type. */
     public boolean hasError(Class<? extends TaskError> type) {
         return typedError().filter(type::isInstance).isPresent();
@@ -144,7 +139,7 @@ public record Status(
 
     /** The text of {@link #typedError}. */
     public Optional<String> error() {
-        return storedError.map(TaskError::text);
+        return typedError.map(TaskError::text);
     }
 
     /** The warnings for users: a note on an ignored failure, and then {@link #typedWarnings}. */
@@ -200,7 +195,7 @@ public record Status(
                 report.phase,
                 report.at,
                 report.activity,
-                report.storedError,
+                report.typedError,
                 report.exitCode.or(() -> exitCode),
                 report.container.or(() -> container),
                 since,
@@ -226,7 +221,7 @@ public record Status(
                 && StatusCopy.of(this)
                         .at(other.at)
                         .activity(other.activity)
-                        .storedError(other.storedError)
+                        .typedError(other.typedError)
                         .typedWarnings(other.typedWarnings)
                         .ports(other.ports)
                         .health(other.health)
@@ -269,7 +264,7 @@ public record Status(
         return StatusCopy.of(this)
                 .phase(judged)
                 .activity(shown)
-                .storedError(reason)
+                .typedError(reason)
                 .build();
     }
 

@@ -20,7 +20,7 @@ import java.util.Optional;
  * @param placed the revision that assigned the task to its node; other nodes can route traffic to the task once they
  *     have applied it; {@link Revision#ZERO} if no other node is affected
  * @param moving whether a rebalance has marked it for replacement by a task on a node with fewer tasks
- * @param storedWaitReason why the managers do not schedule or start the task
+ * @param waitReason why the managers do not schedule or start the task
  */
 public record Task(
         TaskKey key,
@@ -38,7 +38,7 @@ public record Task(
         List<TaskAddress> addresses,
         Revision placed,
         boolean moving,
-        Optional<WaitReason> storedWaitReason) {
+        Optional<WaitReason> waitReason) {
     /** The prefix of {@link #waiting} when the task cannot start because of a node-local volume. */
     public static final String VOLUME_WAIT = "waiting for its data: ";
 
@@ -139,11 +139,6 @@ public record Task(
                 && now.isBefore(notBefore);
     }
 
-    /** Returns why the managers do not schedule or start the task; empty if nothing blocks it. */
-    public Optional<WaitReason> waitReason() {
-        return storedWaitReason;
-    }
-
     /** Whether {@link #waitReason} is of the given type. */
     public boolean waitsFor(Class<? extends WaitReason> type) {
         return waitReason().filter(type::isInstance).isPresent();
@@ -151,7 +146,7 @@ public record Task(
 
     /** Returns the text of {@link #waitReason}. */
     public Optional<String> waiting() {
-        return storedWaitReason.map(WaitReason::text);
+        return waitReason.map(WaitReason::text);
     }
 
     /** Returns why the task is not scheduled or cannot start, including a volume that its agent does not find. */
@@ -206,7 +201,7 @@ public record Task(
         return TaskCopy.of(this)
                 .node(Optional.of(nodeId))
                 .status(status.moved(Phase.ASSIGNED, at, "assigned"))
-                .storedWaitReason(Optional.empty())
+                .waitReason(Optional.empty())
                 .placed(revision)
                 .build();
     }
@@ -269,7 +264,7 @@ public record Task(
     }
 
     public Task withoutWaitReason() {
-        return TaskCopy.of(this).storedWaitReason(Optional.empty()).build();
+        return TaskCopy.of(this).waitReason(Optional.empty()).build();
     }
 
     /**
@@ -280,7 +275,7 @@ public record Task(
         if (waiting().equals(Optional.of(reason.text()))) {
             return this;
         }
-        return TaskCopy.of(this).storedWaitReason(Optional.of(reason)).build();
+        return TaskCopy.of(this).waitReason(Optional.of(reason)).build();
     }
 
     /** Marks the task to be replaced on another node. */

@@ -21,7 +21,7 @@ final class ForeignWriterProblems {
                 continue;
             }
             task.status().typedWarnings().stream()
-                    .flatMap(warning -> warning.storedWriter().stream())
+                    .flatMap(warning -> warning.writer().stream())
                     .map(writer -> problem(state, service, task.node().orElseThrow(), writer))
                     .forEach(problem -> byId.put(problem.id(), problem));
         }

@@ -123,7 +123,7 @@ final class StartOrder {
 
     /** Whether a scheduled task has a wait reason. */
     static boolean isBlocked(Task task) {
-        return task.node().isPresent() && task.storedWaitReason().isPresent();
+        return task.node().isPresent() && task.waitReason().isPresent();
     }
 
     private boolean hasDependencies(Service service) {

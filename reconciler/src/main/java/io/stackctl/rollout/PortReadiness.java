@@ -52,7 +52,7 @@ public final class PortReadiness {
         if (task.phase().compareTo(Phase.RUNNING) < 0) {
             return PortHolds.lossBeforeRunning(state, service, task, ports).map(loss -> held(report, loss));
         }
-        if (!(task.serving() instanceof Serving.Pending) || report.storedError().isPresent()) {
+        if (!(task.serving() instanceof Serving.Pending) || report.typedError().isPresent()) {
             return Optional.empty();
         }
         return PortHolds.lateLoss(state, service, task, ports)

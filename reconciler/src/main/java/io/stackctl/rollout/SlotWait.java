@@ -117,7 +117,7 @@ public sealed interface SlotWait {
 
     private static boolean isPreparedAndUnblocked(Task task) {
         return task.phase() == Phase.READY
-                && (task.node().isEmpty() || task.storedWaitReason().isEmpty());
+                && (task.node().isEmpty() || task.waitReason().isEmpty());
     }
 
     private static SlotWait recordedAs(WaitReason reason) {

@@ -72,6 +72,7 @@ class UnreadFieldsTest {
                     && type.isAssignableTo(GeneratedMessageV3.class)) {
                 var read = readGetters(type);
                 descriptor(type).getFields().stream()
+                        .filter(field -> !field.getOptions().getDeprecated())
                         .map(FieldDescriptor::getName)
                         .filter(name -> read.stream().noneMatch(getter -> isOf(getter, name)))
                         .forEach(name -> unread.add(type.getSimpleName() + "." + name));

@@ -5,9 +5,9 @@ import java.util.Optional;
 /**
  * A problem that does not prevent a task from running.
  *
- * @param storedWriter present exactly for {@link Kind#FOREIGN_WRITER}
+ * @param writer present exactly for {@link Kind#FOREIGN_WRITER}
  */
-public record TaskWarning(Kind kind, String text, Optional<ForeignWriter> storedWriter) {
+public record TaskWarning(Kind kind, String text, Optional<ForeignWriter> writer) {
     /** What the warning means for decisions. */
     public enum Kind {
 
@@ -23,7 +23,7 @@ public record TaskWarning(Kind kind, String text, Optional<ForeignWriter> stored
             other("the failure is ignored after a rollback, because an old migration may refuse a newer schema");
 
     public TaskWarning {
-        if (storedWriter.isPresent() != (kind == Kind.FOREIGN_WRITER)) {
+        if (writer.isPresent() != (kind == Kind.FOREIGN_WRITER)) {
             throw new IllegalArgumentException("a warning has a writer exactly if its kind is FOREIGN_WRITER");
         }
     }
@@ -37,6 +37,6 @@ public record TaskWarning(Kind kind, String text, Optional<ForeignWriter> stored
     }
 
     public TaskWarning withText(String other) {
-        return new TaskWarning(kind, other, storedWriter);
+        return new TaskWarning(kind, other, writer);
     }
 }

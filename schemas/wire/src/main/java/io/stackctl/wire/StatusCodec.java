@@ -41,15 +41,15 @@ public final class StatusCodec {
                 .forEach(binding -> message.addListenerBindingsBuilder()
                         .setPort(binding.port())
                         .setAddress(binding.address()));
-        status.storedError().ifPresent(error -> TaskReasonCodec.write(error, message));
+        status.typedError().ifPresent(error -> TaskReasonCodec.write(error, message));
         // Managers and clients of format 13 know an ignored failure only as a warning with a mark.
         List<TaskWarning> warnings = status.shownWarnings();
         if (status.failureIgnored()) {
             message.addIgnoredFailures(0);
         }
-            warnings.forEach(warning -> message.addWarningKinds(toMessage(warning.kind())));
+        warnings.forEach(warning -> message.addWarningKinds(toMessage(warning.kind())));
         for (int index = 0; index < warnings.size(); index++) {
-            ForeignWriter writer = warnings.get(index).storedWriter().orElse(null);
+            ForeignWriter writer = warnings.get(index).writer().orElse(null);
             if (writer != null) {
                 message.addForeignWriters(ForeignWriterMessage.newBuilder()
                         .setWarning(index)
@@ -134,7 +134,8 @@ public final class StatusCodec {
                 ports,
                 HealthResults.of(
                         Decoding.when(message.hasFailedCheck(), message.getFailedCheck()), message.getPassedCheck()),
-                message.hasHeld() ? message.getHeld() : impliesHold(phase, ports), IntStream.range(0, message.getWarningsCount()).anyMatch(index -> marksIgnoredFailure(message, index)));
+                message.hasHeld() ? message.getHeld() : impliesHold(phase, ports),
+                IntStream.range(0, message.getWarningsCount()).anyMatch(index -> marksIgnoredFailure(message, index)));
     }
 
     /** This is the only way in which formats before 14 express a hold. */

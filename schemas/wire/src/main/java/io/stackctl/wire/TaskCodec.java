@@ -49,7 +49,7 @@ public final class TaskCodec {
                 .forEach(address -> message.addAddresses(TaskAddressMessage.newBuilder()
                         .setNetwork(address.network().value())
                         .setAddress(address.address().bits())));
-        task.storedWaitReason().ifPresent(reason -> TaskReasonCodec.write(reason, message));
+        task.waitReason().ifPresent(reason -> TaskReasonCodec.write(reason, message));
         return message.setPlaced(task.placed().value()).setMoving(task.moving()).build();
     }
 

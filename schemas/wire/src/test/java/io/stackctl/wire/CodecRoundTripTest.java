@@ -20,7 +20,6 @@ import io.stackctl.cluster.Transaction;
 import io.stackctl.cluster.reason.Advice;
 import io.stackctl.cluster.reason.TaskActivity;
 import io.stackctl.cluster.reason.TaskError;
-import io.stackctl.cluster.reason.TaskWarning;
 import io.stackctl.cluster.reason.WaitReason;
 import io.stackctl.fixtures.RandomRecords;
 import io.stackctl.spec.StackSpec;

@@ -148,7 +148,7 @@ class LegacyReasonsTest {
         assertThat(task.waitReason()).contains(reason);
         assertThat(task.status().typedError()).contains(new TaskError.Unhealthy("503"));
         assertThat(task.status().activity().isProcessStarted()).isTrue();
-        assertThat(task.status().typedWarnings().getFirst().storedWriter()).contains(writer);
+        assertThat(task.status().typedWarnings().getFirst().writer()).contains(writer);
     }
 
     /** Clears the fields with the name at any depth, except within lists. */

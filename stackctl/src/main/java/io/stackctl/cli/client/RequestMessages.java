@@ -78,7 +78,7 @@ final class RequestMessages {
         if (!deploy.settings().inputs().equals(ReportedInputs.NONE)) {
             request.setInputs(InputCodec.toMessage(deploy.settings().inputs()));
         }
-        request.setProjectFiles(!StoredArchives.of(deploy.stack()).isEmpty());
+
         return request.build();
     }
 

@@ -63,7 +63,7 @@ class StartOrderTest {
         deploy(service("db", "missing:1"), service("web", "good:1").after("db", Condition.STARTED));
         run(Duration.ofSeconds(5));
         Task typed = tasks("web").getFirst();
-        assertThat(typed.storedWaitReason()).contains(new WaitReason.Dependency("db", Condition.STARTED));
+        assertThat(typed.waitReason()).contains(new WaitReason.Dependency("db", Condition.STARTED));
         Task opaque = typed.withoutWaitReason()
                 .withWaitReason(new WaitReason.Other(typed.waiting().orElseThrow()));
 

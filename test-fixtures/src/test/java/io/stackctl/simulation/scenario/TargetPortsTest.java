@@ -388,7 +388,7 @@ class TargetPortsTest {
 
     private static Task stopped(Task task) {
         return task.reporting(StatusCopy.of(task.status())
-                .storedError(Optional.of(new TaskError.Stopped("a client")))
+                .typedError(Optional.of(new TaskError.Stopped("a client")))
                 .processExited(true)
                 .build());
     }

@@ -73,7 +73,7 @@ final class ForeignWriterWatch {
     /** Shows the writers that have outlasted the grace period, and withdraws those that are gone. */
     void report(Set<ForeignWriter> writers, Duration now) {
         tracker.status().typedWarnings().stream()
-                .flatMap(warning -> warning.storedWriter().stream())
+                .flatMap(warning -> warning.writer().stream())
                 .filter(reported -> !writers.contains(reported))
                 .forEach(gone -> tracker.setWarning(gone.warning(), false));
         firstSeen.keySet().retainAll(writers);

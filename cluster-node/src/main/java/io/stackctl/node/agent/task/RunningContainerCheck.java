@@ -200,7 +200,7 @@ final class RunningContainerCheck {
     private void reportAwaitedPorts(ListeningPorts ports) {
         Status status = tracker.status();
         if (!ports.equals(status.ports()) || !status.activity().equals(TaskActivity.PROCESS_STARTED)) {
-            tracker.setStatus(Statuses.withMessage(status, now(), TaskActivity.PROCESS_STARTED, status.storedError())
+            tracker.setStatus(Statuses.withMessage(status, now(), TaskActivity.PROCESS_STARTED, status.typedError())
                     .withPorts(ports));
         }
     }
@@ -223,7 +223,7 @@ final class RunningContainerCheck {
         Status status = isStarting() ? Statuses.running(statusWith(container), now()) : tracker.status();
         HealthResults health = healthy ? HealthResults.PASSED : status.health();
         if (isStarting() || !ports.equals(status.ports()) || !health.equals(status.health())) {
-            tracker.setStatus(Statuses.withMessage(status, now(), status.activity(), status.storedError())
+            tracker.setStatus(Statuses.withMessage(status, now(), status.activity(), status.typedError())
                     .withPorts(ports)
                     .withHealth(health));
         }

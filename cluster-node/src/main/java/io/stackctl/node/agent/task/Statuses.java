@@ -28,7 +28,7 @@ public final class Statuses {
                         before.phase(),
                         before.at(),
                         before.activity(),
-                        before.storedError(),
+                        before.typedError(),
                         before.exitCode(),
                         Optional.of(container.container()),
                         before.runningSince(),

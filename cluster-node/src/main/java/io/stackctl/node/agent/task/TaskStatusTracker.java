@@ -115,7 +115,7 @@ final class TaskStatusTracker {
                             status,
                             clock.instant(),
                             showsFailure ? earlier.get().activity() : status.activity(),
-                            showsFailure ? earlier.get().storedError() : Optional.empty())
+                            showsFailure ? earlier.get().typedError() : Optional.empty())
                     .withHealth(showsFailure ? earlier.get().health() : status.health()));
         }
     }

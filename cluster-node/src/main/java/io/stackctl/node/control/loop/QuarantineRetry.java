@@ -1,7 +1,6 @@
 package io.stackctl.node.control.loop;
 
 import io.stackctl.cluster.ClusterState;
-import io.stackctl.node.control.request.ForwardingRequest;
 
 /** A request that lifts the quarantine of the named stack even if it changes nothing, as a repeated deploy may. */
 public record QuarantineRetry<T>(Request<T> request, String stack) implements ForwardingRequest<T> {

@@ -48,7 +48,7 @@ public final class StatusReports {
                 reported.phase(),
                 now,
                 new TaskActivity(reported.activity().kind(), truncate(reported.message())),
-                reported.storedError().map(StatusReports::truncate),
+                reported.typedError().map(StatusReports::truncate),
                 reported.exitCode(),
                 reported.container().filter(id -> id.length() <= Limits.CONTAINER_ID_LENGTH),
                 Optional.empty(),
@@ -79,7 +79,7 @@ public final class StatusReports {
         return new TaskWarning(
                 warning.kind(),
                 truncate(warning.text()),
-                warning.storedWriter()
+                warning.writer()
                         .map(writer -> new ForeignWriter(truncate(writer.container()), truncate(writer.volume()))));
     }
 

@@ -1,6 +1,7 @@
 package io.stackctl.node.control.request;
 
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.node.control.loop.ForwardingRequest;
 import io.stackctl.node.control.loop.Request;
 import io.stackctl.node.control.loop.RequestError;
 import io.stackctl.plan.HazardText;

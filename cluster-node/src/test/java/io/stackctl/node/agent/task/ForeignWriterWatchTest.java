@@ -43,7 +43,7 @@ class ForeignWriterWatchTest {
     private List<ForeignWriter> see(int second, ForeignWriter... writers) {
         watch.report(Set.of(writers), Duration.ofSeconds(second));
         return tracker.status().typedWarnings().stream()
-                .flatMap(warning -> warning.storedWriter().stream())
+                .flatMap(warning -> warning.writer().stream())
                 .toList();
     }
 }

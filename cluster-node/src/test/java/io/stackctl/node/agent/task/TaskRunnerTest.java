@@ -110,7 +110,7 @@ class TaskRunnerTest {
 
         var status = bench.await("t1", Phase.FAILED);
         assertThat(status.error()).contains("task: non-zero exit (137)");
-        assertThat(status.storedError()).contains(new TaskError.Exited(137, ""));
+        assertThat(status.typedError()).contains(new TaskError.Exited(137, ""));
         assertThat(status.exitCode()).contains(137);
         assertThat(bench.engine.of("t1")).as("kept for its logs").isPresent();
     }

@@ -63,7 +63,7 @@ class TaskReasonFormatsTest {
 
         assertThat(stored.kind()).isEqualTo(TaskWarning.Kind.FOREIGN_WRITER);
         assertThat(stored).isEqualTo(writer.warning());
-        assertThat(lookalike.storedWriter()).isEmpty();
+        assertThat(lookalike.writer()).isEmpty();
     }
 
     @Test
@@ -112,7 +112,7 @@ class TaskReasonFormatsTest {
 
         Status stored = report(assigned, tooLong).orElseThrow().status();
 
-        assertThat(stored.storedError()).containsInstanceOf(TaskError.CannotStop.class);
+        assertThat(stored.typedError()).containsInstanceOf(TaskError.CannotStop.class);
         assertThat(stored.error().orElseThrow()).hasSize(Limits.MESSAGE_LENGTH);
     }
 

@@ -1,8 +1,7 @@
-package io.stackctl.node.control.request;
+package io.stackctl.node.control.loop;
 
 import io.stackctl.cluster.Answered;
 import io.stackctl.cluster.RequestId;
-import io.stackctl.node.control.loop.Request;
 
 /** Wraps another request, and keeps its ID, its reason and its reply to a retry. */
 public interface ForwardingRequest<T> extends Request<T> {
