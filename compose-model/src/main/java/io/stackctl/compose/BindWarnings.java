@@ -13,8 +13,8 @@ final class BindWarnings {
      * @param source as written, after interpolation
      */
     static void check(String source, Span span, Context context) {
-        if (context.reading() == Reading.DOCKER_STACK
-                || context.reading() == Reading.PROJECT
+        if (context.dialect() == ComposeDialect.DOCKER_STACK
+                || context.dialect() == ComposeDialect.PROJECT
                 || PathNames.isAbsoluteOnWindows(source)) {
             return;
         }

@@ -13,12 +13,12 @@ import java.util.function.Function;
 final class Binder {
     private Binder() {}
 
-    static ComposeFile bind(Yaml.Mapping file, Function<Span, Environment> environment, Reading reading) {
+    static ComposeFile bind(Yaml.Mapping file, Function<Span, Environment> environment, ComposeDialect dialect) {
         ValueReader reader = ValueReader.of(file);
         return new ComposeFile(
                 file,
                 reader.located("name"),
-                bindSection(reader, "services", (key, service) -> ServiceBinder.bind(key, service, reading)),
+                bindSection(reader, "services", (key, service) -> ServiceBinder.bind(key, service, dialect)),
                 bindSection(reader, "networks", ObjectBinder::network),
                 bindSection(reader, "volumes", ObjectBinder::volume),
                 bindSection(reader, "secrets", (key, object) -> ObjectBinder.fileObject(key, object, environment)),

@@ -8,7 +8,7 @@ import io.stackctl.yaml.Yaml;
 import java.util.Map;
 import java.util.Optional;
 
-/** Normalizes and binds {@code build} for the {@link Reading} modes that build images. */
+/** Normalizes and binds {@code build} for the {@link ComposeDialect} modes that build images. */
 final class BuildNormalizer {
     static final String KEY = "build";
 

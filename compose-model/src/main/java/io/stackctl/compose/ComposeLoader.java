@@ -21,7 +21,7 @@ import java.util.TreeMap;
 public final class ComposeLoader {
     private final Environment environment;
     private final Files files;
-    private final Reading reading;
+    private final ComposeDialect dialect;
     private final Diagnostics.Collector diagnostics = new Diagnostics.Collector();
 
     /** Whether all files could be read. If not, unresolved references are not reported. */
@@ -30,10 +30,10 @@ public final class ComposeLoader {
     private Map<Source, Environment> environments = Map.of();
     private InputTrace trace = new InputTrace();
 
-    private ComposeLoader(Environment environment, Files files, Reading reading) {
+    private ComposeLoader(Environment environment, Files files, ComposeDialect dialect) {
         this.environment = environment;
         this.files = files;
-        this.reading = reading;
+        this.dialect = dialect;
     }
 
     /**
@@ -48,7 +48,7 @@ public final class ComposeLoader {
      *
      * @param tree the merged files in long syntax; empty if there are errors
      */
-    public record Shown(Optional<Yaml.Mapping> tree, Diagnostics diagnostics) {}
+    public record MergedFiles(Optional<Yaml.Mapping> tree, Diagnostics diagnostics) {}
 
     /** Preloads the schema. Intended to run on a background thread. */
     public static void prepare() {
@@ -59,15 +59,15 @@ public final class ComposeLoader {
      * Loads files for a deploy, running every check that does not need the cluster.
      *
      * @param names as given on the command line: paths, {@code -}, or comma-separated lists of them
-     * @param reading whether to apply stackctl's rules or Docker's
+     * @param dialect whether to apply stackctl's rules or Docker's
      */
-    public static Loaded load(List<String> names, Environment environment, Files files, Reading reading) {
-        ComposeLoader loader = new ComposeLoader(environment, files, reading);
+    public static Loaded load(List<String> names, Environment environment, Files files, ComposeDialect dialect) {
+        ComposeLoader loader = new ComposeLoader(environment, files, dialect);
         Optional<ComposeFile> file =
-                loader.merge(names, true).map(tree -> Binder.bind(tree, loader::environmentAt, reading));
+                loader.merge(names, true).map(tree -> Binder.bind(tree, loader::environmentAt, dialect));
         file.filter(_ -> loader.complete).ifPresent(found -> {
-            CrossCheck.check(found, files, loader.reading, loader.diagnostics);
-            KeyEffects.report(found.tree(), loader.reading, loader.diagnostics);
+            CrossCheck.check(found, files, loader.dialect, loader.diagnostics);
+            KeyEffects.report(found.tree(), loader.dialect, loader.diagnostics);
         });
         Diagnostics found = NoBreakSpaces.explain(loader.diagnostics.toDiagnostics());
         return new Loaded(file.filter(_ -> !found.hasErrors()), found, loader.trace);
@@ -77,20 +77,20 @@ public final class ComposeLoader {
      * Loads files for display, without checking that references resolve.
      *
      * @param interpolate whether to interpolate variables
-     * @param reading whether to apply stackctl's rules or Docker's
+     * @param dialect whether to apply stackctl's rules or Docker's
      */
-    public static Shown loadForDisplay(
-            List<String> names, Environment environment, Files files, boolean interpolate, Reading reading) {
-        ComposeLoader loader = new ComposeLoader(environment, files, reading);
+    public static MergedFiles loadForDisplay(
+            List<String> names, Environment environment, Files files, boolean interpolate, ComposeDialect dialect) {
+        ComposeLoader loader = new ComposeLoader(environment, files, dialect);
         Optional<Yaml.Mapping> tree = loader.merge(names, interpolate);
         Diagnostics found = NoBreakSpaces.explain(loader.diagnostics.toDiagnostics());
-        return new Shown(tree.filter(_ -> !found.hasErrors()), found);
+        return new MergedFiles(tree.filter(_ -> !found.hasErrors()), found);
     }
 
     static SortedMap<String, List<String>> serviceProfiles(List<String> names, Environment environment, Files files) {
-        ComposeLoader loader = new ComposeLoader(environment, files, Reading.PROJECT);
+        ComposeLoader loader = new ComposeLoader(environment, files, ComposeDialect.PROJECT);
         List<String> fileNames = split(names);
-        return new Composition(files, Reading.PROJECT, true, loader.diagnostics)
+        return new Composition(files, ComposeDialect.PROJECT, true, loader.diagnostics)
                 .compose(fileNames, loader.directory(fileNames), environment)
                 .map(Profiles::byService)
                 .orElseGet(TreeMap::new);
@@ -112,13 +112,13 @@ public final class ComposeLoader {
             diagnostics.add(Diagnostic.withoutPosition(Code.UNREADABLE_FILE, "standard input can be read only once")
                     .withLabel("specify `-` only once"));
         }
-        Composition composition = new Composition(files, reading, interpolate, diagnostics);
+        Composition composition = new Composition(files, dialect, interpolate, diagnostics);
         Optional<Yaml.Mapping> merged = composition.compose(fileNames, directory(fileNames), environment);
         complete = composition.isComplete();
         environments = composition.environments();
         trace = composition.trace();
         return merged.map(file -> Profiles.select(file, environment))
-                .map(file -> reading == Reading.PROJECT
+                .map(file -> dialect == ComposeDialect.PROJECT
                         ? ProjectTranslator.apply(
                                 file, composition.context(directory(fileNames), environment), this::environmentAt)
                         : file)
@@ -127,7 +127,7 @@ public final class ComposeLoader {
 
     /** In a project, an included file also has the variables of its own env files. */
     private Environment environmentAt(Span span) {
-        return reading == Reading.PROJECT ? environments.getOrDefault(span.source(), environment) : environment;
+        return dialect == ComposeDialect.PROJECT ? environments.getOrDefault(span.source(), environment) : environment;
     }
 
     private String path(String name) {

@@ -16,10 +16,10 @@ final class ComposeReader {
     private final Files files;
     private final Diagnostics.Collector diagnostics;
 
-    private final Reading reading;
+    private final ComposeDialect dialect;
 
-    ComposeReader(Files files, Reading reading, Diagnostics.Collector diagnostics) {
-        this.reading = reading;
+    ComposeReader(Files files, ComposeDialect dialect, Diagnostics.Collector diagnostics) {
+        this.dialect = dialect;
         this.files = files;
         this.diagnostics = diagnostics;
     }
@@ -60,7 +60,7 @@ final class ComposeReader {
 
     private Optional<ComposeVersion> version(Yaml.Mapping root) {
         Optional<Yaml> declared = root.get("version");
-        if (declared.isEmpty() || reading == Reading.PROJECT) {
+        if (declared.isEmpty() || dialect == ComposeDialect.PROJECT) {
             return Optional.of(ComposeVersion.LATEST);
         }
         Yaml version = declared.get();
@@ -71,7 +71,7 @@ final class ComposeReader {
                             .withLabel("write \"" + written + "\" in quotes"));
             return Optional.of(ComposeVersion.LATEST);
         }
-        if (reading != Reading.DOCKER_STACK && isVersionTwo(root)) {
+        if (dialect != ComposeDialect.DOCKER_STACK && isVersionTwo(root)) {
             return Optional.of(ComposeVersion.LATEST);
         }
         Optional<ComposeVersion> parsed = ComposeVersion.parse(text);
@@ -105,7 +105,7 @@ final class ComposeReader {
             return diagnostic.asWarning();
         }
         if (problem.kind() == YamlProblem.Kind.EXTRA_DOCUMENT) {
-            return reading.toleratedByDocker(
+            return dialect.toleratedByDocker(
                     diagnostic.withLabel("move this document to its own file and pass both with `-c`, or remove it"));
         }
         String note = problem.kind() == YamlProblem.Kind.DUPLICATE_KEY ? "first defined here" : "starts here";

@@ -20,7 +20,7 @@ import java.util.Optional;
  */
 final class Composition {
     private final Files files;
-    private final Reading reading;
+    private final ComposeDialect dialect;
     private final boolean interpolate;
     private final Diagnostics.Collector diagnostics;
     private final ComposeReader reader;
@@ -31,13 +31,13 @@ final class Composition {
     private int filesRead;
 
     /** @param interpolate whether to interpolate variables */
-    Composition(Files files, Reading reading, boolean interpolate, Diagnostics.Collector diagnostics) {
+    Composition(Files files, ComposeDialect dialect, boolean interpolate, Diagnostics.Collector diagnostics) {
         this.files = files;
-        this.reading = reading;
+        this.dialect = dialect;
         this.interpolate = interpolate;
         this.diagnostics = diagnostics;
-        this.reader = new ComposeReader(files, reading, diagnostics);
-        this.merger = new Merger(reading, diagnostics);
+        this.reader = new ComposeReader(files, dialect, diagnostics);
+        this.merger = new Merger(dialect, diagnostics);
     }
 
     /**
@@ -73,7 +73,7 @@ final class Composition {
             List<String> names, String directory, Environment environment, List<String> includingFiles) {
         Optional<Yaml.Mapping> merged = Optional.empty();
         Optional<ComposeReader.VersionedFile> first = Optional.empty();
-        Interpolator interpolator = new Interpolator(environment, reading, diagnostics);
+        Interpolator interpolator = new Interpolator(environment, dialect, diagnostics);
         for (String name : names) {
             String path = InputTrace.pathOf(name, files.workingDirectory());
             Optional<NormalizedFile> normalizedFile = read(name, path, directory, environment, interpolator);
@@ -94,9 +94,9 @@ final class Composition {
             first.ifPresent(earlier -> VersionCheck.compare(earlier, file, diagnostics));
             first = first.or(() -> Optional.of(file));
         }
-        return merged.map(file -> reading.builds() ? BuildNormalizer.withDefaults(file, directory) : file)
+        return merged.map(file -> dialect.builds() ? BuildNormalizer.withDefaults(file, directory) : file)
                 // Read an included project's env_file and label_file now, so that its own variables apply.
-                .map(file -> reading == Reading.PROJECT && !includingFiles.isEmpty()
+                .map(file -> dialect == ComposeDialect.PROJECT && !includingFiles.isEmpty()
                         ? ProjectTranslator.readFiles(file, context(directory, environment))
                         : file);
     }
@@ -112,7 +112,7 @@ final class Composition {
 
     /** Returns the context for the phases that run after merging. */
     Context context(String directory, Environment environment) {
-        return new Context(ComposeVersion.LATEST, reading, directory, environment, files, diagnostics);
+        return new Context(ComposeVersion.LATEST, dialect, directory, environment, files, diagnostics);
     }
 
     /** Reads one file without resolving {@code extends} or {@code include}. */
@@ -130,16 +130,16 @@ final class Composition {
             return Optional.empty();
         }
         environments.put(file.get().root().span().source(), environment);
-        Yaml.Mapping root = reading != Reading.DOCKER_STACK
+        Yaml.Mapping root = dialect != ComposeDialect.DOCKER_STACK
                 ? file.get().tags().pruneReset(file.get().root())
                 : file.get().root();
         // For a project, drop `version` before validation: docker compose ignores it, whatever its type.
-        Yaml.Mapping allowed =
-                ForbiddenKeys.check(reading == Reading.PROJECT ? root.without("version") : root, reading, diagnostics);
+        Yaml.Mapping allowed = ForbiddenKeys.check(
+                dialect == ComposeDialect.PROJECT ? root.without("version") : root, dialect, diagnostics);
         Yaml.Mapping interpolated = interpolate ? (Yaml.Mapping) interpolator.interpolate(allowed) : allowed;
-        if (reading == Reading.PROJECT) {
+        if (dialect == ComposeDialect.PROJECT) {
             interpolated = (Yaml.Mapping) Interpolator.convertLiterals(interpolated, _ -> true);
-        } else if (reading != Reading.DOCKER_STACK
+        } else if (dialect != ComposeDialect.DOCKER_STACK
                 && !file.get().tags().override().isEmpty()) {
             // YAML reads a tagged scalar, such as `!override 3`, as a string, so convert it to the type that its key
             // requires.
@@ -150,9 +150,9 @@ final class Composition {
             complete = false;
             return Optional.empty();
         }
-        Yaml.Mapping validated = new SchemaCheck(reading, diagnostics)
+        Yaml.Mapping validated = new SchemaCheck(dialect, diagnostics)
                 .check(interpolated, file.get().version());
-        Context context = new Context(file.get().version(), reading, directory, environment, files, diagnostics);
+        Context context = new Context(file.get().version(), dialect, directory, environment, files, diagnostics);
         IgnoredExtensions.report(validated, context);
         var result =
                 new NormalizedFile(path, file.get(), validated, FileNormalizer.normalize(validated, context), context);
@@ -161,7 +161,7 @@ final class Composition {
     }
 
     Interpolator interpolator(Environment environment) {
-        return new Interpolator(environment, reading, diagnostics);
+        return new Interpolator(environment, dialect, diagnostics);
     }
 
     /**
@@ -169,7 +169,7 @@ final class Composition {
      * which ignores them.
      */
     MergeTags tags(NormalizedFile normalizedFile) {
-        return normalizedFile.context().reading() != Reading.DOCKER_STACK
+        return normalizedFile.context().dialect() != ComposeDialect.DOCKER_STACK
                 ? normalizedFile.file().tags()
                 : MergeTags.NONE;
     }

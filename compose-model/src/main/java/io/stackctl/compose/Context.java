@@ -14,7 +14,7 @@ import java.util.Optional;
  */
 record Context(
         ComposeVersion version,
-        Reading reading,
+        ComposeDialect dialect,
         String directory,
         Environment environment,
         Files files,
@@ -27,7 +27,7 @@ record Context(
     /** Reports a mistake that {@code docker stack} overlooks: an error, or a warning under its rules. */
     void reportMistake(Span span, Code code, String message, String label) {
         diagnostics.add(
-                reading.toleratedByDocker(Diagnostic.at(span, code, message).withLabel(label)));
+                dialect.toleratedByDocker(Diagnostic.at(span, code, message).withLabel(label)));
     }
 
     void warn(Span span, Code code, String message, String label) {

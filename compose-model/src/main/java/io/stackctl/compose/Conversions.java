@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /**
  * Converts interpolated strings to numbers or booleans where the key requires it. The rule list is Docker's; {@link
- * Reading#STACKCTL} also converts every other field whose schema allows a number or boolean but not a string.
+ * ComposeDialect#STACKCTL} also converts every other field whose schema allows a number or boolean but not a string.
  */
 final class Conversions {
     private static final List<Rule> RULES = withNumberOptions(
@@ -100,12 +100,12 @@ final class Conversions {
 
     private static final int MAX_NUMBER_LENGTH = 24;
 
-    static Result convert(YamlPath path, Yaml.Scalar scalar, Reading reading) {
+    static Result convert(YamlPath path, Yaml.Scalar scalar, ComposeDialect dialect) {
         // A project skips the rules of docker stack, which would read a file mode as decimal and reject an empty
         // published port.
         Optional<Kind> kind = dockerKind(path)
-                .filter(_ -> reading != Reading.PROJECT)
-                .or(() -> reading != Reading.DOCKER_STACK ? schemaKind(path) : Optional.empty());
+                .filter(_ -> dialect != ComposeDialect.PROJECT)
+                .or(() -> dialect != ComposeDialect.DOCKER_STACK ? schemaKind(path) : Optional.empty());
         if (kind.isEmpty()) {
             return new Converted(scalar);
         }

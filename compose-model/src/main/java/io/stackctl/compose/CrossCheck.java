@@ -28,27 +28,27 @@ import java.util.stream.Stream;
 final class CrossCheck {
     private final ComposeFile file;
     private final Files files;
-    private final Reading reading;
+    private final ComposeDialect dialect;
     private final Diagnostics.Collector diagnostics;
 
-    private CrossCheck(ComposeFile file, Files files, Reading reading, Diagnostics.Collector diagnostics) {
+    private CrossCheck(ComposeFile file, Files files, ComposeDialect dialect, Diagnostics.Collector diagnostics) {
         this.file = file;
         this.files = files;
-        this.reading = reading;
+        this.dialect = dialect;
         this.diagnostics = diagnostics;
     }
 
-    static void check(ComposeFile file, Files files, Reading reading, Diagnostics.Collector diagnostics) {
-        new CrossCheck(file, files, reading, diagnostics).check();
+    static void check(ComposeFile file, Files files, ComposeDialect dialect, Diagnostics.Collector diagnostics) {
+        new CrossCheck(file, files, dialect, diagnostics).check();
     }
 
     private void check() {
         file.services().values().forEach(service -> {
-            new ServiceCheck(file, service, reading, diagnostics).check();
-            new DeployCheck(service, reading, diagnostics).check();
+            new ServiceCheck(file, service, dialect, diagnostics).check();
+            new DeployCheck(service, dialect, diagnostics).check();
             service.build().ifPresent(build -> new BuildCheck(file, diagnostics).check(service, build));
         });
-        if (reading != Reading.DOCKER_STACK) {
+        if (dialect != ComposeDialect.DOCKER_STACK) {
             file.networks().values().forEach(this::checkSubnets);
             new DependencyCheck(file, diagnostics).check();
             BackupExtension.check(file, diagnostics);
@@ -127,7 +127,7 @@ final class CrossCheck {
     private void checkContents(String kind, SortedMap<String, FileObject> objects, int limit) {
         for (FileObject object : objects.values()) {
             object.driver()
-                    .filter(_ -> reading != Reading.DOCKER_STACK)
+                    .filter(_ -> dialect != ComposeDialect.DOCKER_STACK)
                     .ifPresent(driver -> diagnostics.add(
                             Diagnostic.at(driver.span(), Code.FORBIDDEN_KEY, kind + " drivers are not supported")
                                     .withLabel("use `file`, or `external: true`")));
@@ -155,7 +155,7 @@ final class CrossCheck {
 
     private void checkTemplateDriver(FileObject object) {
         object.templateDriver()
-                .filter(driver -> reading != Reading.DOCKER_STACK && !driver.equals(ContentVersion.GOLANG))
+                .filter(driver -> dialect != ComposeDialect.DOCKER_STACK && !driver.equals(ContentVersion.GOLANG))
                 .ifPresent(driver -> diagnostics.add(
                         Diagnostic.at(object.span(), Code.INVALID_VALUE, "unknown template driver `" + driver + "`")
                                 .withLabel("use `template_driver: golang`")));
@@ -163,7 +163,7 @@ final class CrossCheck {
 
     private void checkContent(String kind, FileObject object, Span span, byte[] content, int limit) {
         checkSize(kind, object, span, content.length, limit);
-        if (reading != Reading.DOCKER_STACK && object.templateDriver().isPresent()) {
+        if (dialect != ComposeDialect.DOCKER_STACK && object.templateDriver().isPresent()) {
             TemplateRules.checkContent(new String(content, StandardCharsets.UTF_8), kind.equals("secret"))
                     .ifPresent(problem -> diagnostics.add(
                             Diagnostic.at(span, Code.INVALID_VALUE, kind + " `" + object.key() + "` " + problem)
@@ -172,8 +172,8 @@ final class CrossCheck {
     }
 
     private void checkSize(String kind, FileObject object, Span span, int size, int limit) {
-        boolean refused = size == 0 ? reading != Reading.PROJECT : size >= limit;
-        if (reading != Reading.DOCKER_STACK && refused) {
+        boolean refused = size == 0 ? dialect != ComposeDialect.PROJECT : size >= limit;
+        if (dialect != ComposeDialect.DOCKER_STACK && refused) {
             String remedy = size == 0
                     ? "add content or remove the " + kind + "; only `--project` accepts an empty one"
                     : "the limit is " + (limit - 1) + " bytes; put the file in an image or a volume";

@@ -52,7 +52,7 @@ final class DependencyNormalizer {
      * restarts it.
      */
     private static Optional<Yaml> restart(Yaml value, Context context) {
-        if (context.reading() == Reading.PROJECT) {
+        if (context.dialect() == ComposeDialect.PROJECT) {
             return Optional.of(value);
         }
         if (ValueReader.isTrue(value)) {

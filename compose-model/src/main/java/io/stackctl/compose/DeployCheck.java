@@ -37,13 +37,13 @@ final class DeployCheck {
 
     private final Service service;
     private final Deploy deploy;
-    private final Reading reading;
+    private final ComposeDialect dialect;
     private final Diagnostics.Collector diagnostics;
 
-    DeployCheck(Service service, Reading reading, Diagnostics.Collector diagnostics) {
+    DeployCheck(Service service, ComposeDialect dialect, Diagnostics.Collector diagnostics) {
         this.service = service;
         this.deploy = service.deploy();
-        this.reading = reading;
+        this.dialect = dialect;
         this.diagnostics = diagnostics;
     }
 
@@ -67,7 +67,7 @@ final class DeployCheck {
             requireNonNegative("delay", policy.delay());
             requireNonNegative("window", policy.window());
         });
-        if (reading != Reading.DOCKER_STACK) {
+        if (dialect != ComposeDialect.DOCKER_STACK) {
             checkManagerRules();
         }
     }
@@ -84,11 +84,11 @@ final class DeployCheck {
         deploy.placement().constraints().forEach(this::checkConstraint);
         service.healthcheck().ifPresent(this::checkHealthcheck);
         requireNonNegative("stop_grace_period", service.command().stopGracePeriod());
-        service.pace().drain().ifPresent(drain -> checkMinDuration("x-drain", drain, Duration.ZERO));
-        service.pace()
+        service.timings().drain().ifPresent(drain -> checkMinDuration("x-drain", drain, Duration.ZERO));
+        service.timings()
                 .progressDeadline()
                 .ifPresent(deadline -> checkMinDuration("x-progress-deadline", deadline, Duration.ofSeconds(1)));
-        service.pace().lease().ifPresent(this::checkLease);
+        service.timings().lease().ifPresent(this::checkLease);
         service.schedule().ifPresent(schedule -> ScheduleExtension.check(schedule, deploy, diagnostics));
         checkPorts();
     }
@@ -157,7 +157,7 @@ final class DeployCheck {
         requireNonNegative("delay", rollout.delay());
         requireNonNegative("monitor", rollout.monitor());
         rollout.maxFailureRatio()
-                .filter(ratio -> reading != Reading.DOCKER_STACK && (ratio.value() < 0 || ratio.value() > 1))
+                .filter(ratio -> dialect != ComposeDialect.DOCKER_STACK && (ratio.value() < 0 || ratio.value() > 1))
                 .ifPresent(ratio -> report(
                         ratio.span(),
                         Code.INVALID_NUMBER,
@@ -174,7 +174,7 @@ final class DeployCheck {
                         Code.INVALID_RESOURCES,
                         "`" + cpus.value() + "` is not a valid number of CPUs",
                         "for example, `0.5`");
-            } else if (reading != Reading.DOCKER_STACK
+            } else if (dialect != ComposeDialect.DOCKER_STACK
                     && number.get().signum() != 0
                     && number.get().compareTo(new BigDecimal("0.001")) < 0) {
                 report(cpus.span(), Code.INVALID_RESOURCES, "`cpus` must be at least 0.001", "increase the value");
@@ -182,7 +182,7 @@ final class DeployCheck {
         });
         resources
                 .memory()
-                .filter(memory -> reading != Reading.DOCKER_STACK && memory.value() < MIN_MEMORY)
+                .filter(memory -> dialect != ComposeDialect.DOCKER_STACK && memory.value() < MIN_MEMORY)
                 .ifPresent(memory -> report(
                         memory.span(),
                         Code.INVALID_RESOURCES,

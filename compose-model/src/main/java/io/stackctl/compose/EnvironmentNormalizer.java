@@ -104,13 +104,13 @@ final class EnvironmentNormalizer {
      */
     private static Yaml withInheritedValue(String name, Yaml value, Context context) {
         Optional<String> written = Normalizers.scalarText(value);
-        if (!written.orElse("").isEmpty() || (written.isPresent() && context.reading() == Reading.PROJECT)) {
+        if (!written.orElse("").isEmpty() || (written.isPresent() && context.dialect() == ComposeDialect.PROJECT)) {
             return value;
         }
         Optional<String> found = written.isEmpty()
                 ? context.environment().get(name)
                 : context.environment().getFromProcess(name);
-        if (written.isPresent() && !found.orElse("").isEmpty() && context.reading() != Reading.DOCKER_STACK) {
+        if (written.isPresent() && !found.orElse("").isEmpty() && context.dialect() != ComposeDialect.DOCKER_STACK) {
             context.warn(
                     value.span(),
                     Code.EMPTY_VALUE_FILLED,
@@ -157,7 +157,7 @@ final class EnvironmentNormalizer {
                 switch (EnvFile.parse(found.bytes())) {
                     case EnvFile.Invalid(var line, var reason) -> {
                         boolean validInLongForm = longForm.isEmpty()
-                                && context.reading() != Reading.DOCKER_STACK
+                                && context.dialect() != ComposeDialect.DOCKER_STACK
                                 && EnvFileComparison.composeAccepts(found.bytes(), variables);
                         context.reject(
                                 origin.span(),
@@ -169,7 +169,7 @@ final class EnvironmentNormalizer {
                         yield List.of();
                     }
                     case EnvFile.Parsed(var lines) -> {
-                        if (longForm.isEmpty() && context.reading() != Reading.DOCKER_STACK) {
+                        if (longForm.isEmpty() && context.dialect() != ComposeDialect.DOCKER_STACK) {
                             new EnvFileComparison(path, origin.span(), context).warn(lines, found.bytes(), variables);
                         }
                         yield entries(lines, origin, context);

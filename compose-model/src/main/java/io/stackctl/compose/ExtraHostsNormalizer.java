@@ -29,11 +29,11 @@ final class ExtraHostsNormalizer {
     }
 
     /**
-     * Returns the address as text. Under the rules of {@code docker stack} ({@link Reading#DOCKER_STACK}), reproduces its
+     * Returns the address as text. Under the rules of {@code docker stack} ({@link ComposeDialect#DOCKER_STACK}), reproduces its
      * quirks: a key without a value is skipped, and a number becomes Go's formatting error, such as {@code %!s(int=1)}.
      */
     private static Optional<String> address(Yaml value, Context context) {
-        if (context.reading() != Reading.DOCKER_STACK) {
+        if (context.dialect() != ComposeDialect.DOCKER_STACK) {
             return Optional.of(Normalizers.textOrEmpty(value));
         }
         return Normalizers.scalarText(value).map(text -> switch (((Yaml.Scalar) value).value()) {

@@ -50,7 +50,7 @@ final class FileNormalizer {
                 .filter(entry -> entry.key().name().startsWith("x-"))
                 .forEach(sections::add);
         Yaml.Mapping normalized = Yaml.Mapping.of(sections, file.span());
-        return context.reading() == Reading.DOCKER_STACK
+        return context.dialect() == ComposeDialect.DOCKER_STACK
                 ? ObjectDefaults.fill(normalized, context.directory())
                 : normalized;
     }

@@ -37,14 +37,14 @@ final class ForbiddenKeys {
     private ForbiddenKeys() {}
 
     /** Reports each forbidden key and returns the file without them. */
-    static Yaml.Mapping check(Yaml.Mapping file, Reading reading, Diagnostics.Collector diagnostics) {
+    static Yaml.Mapping check(Yaml.Mapping file, ComposeDialect dialect, Diagnostics.Collector diagnostics) {
         List<YamlPath> found = new ArrayList<>();
         file.get("services")
                 .flatMap(ValueReader::asMapping)
                 .ifPresent(services -> services.entries()
                         .forEach((name, service) -> ValueReader.asMapping(service.value())
                                 .ifPresent(mapping -> mapping.entries().forEach((key, entry) -> {
-                                    Optional<String> remedy = remedy(key, reading);
+                                    Optional<String> remedy = remedy(key, dialect);
                                     if (remedy.isPresent()) {
                                         String message = "`" + key + "` is not supported in a stack";
                                         diagnostics.add(
@@ -56,12 +56,12 @@ final class ForbiddenKeys {
         return (Yaml.Mapping) Pruner.without(file, found);
     }
 
-    private static Optional<String> remedy(String key, Reading reading) {
+    private static Optional<String> remedy(String key, ComposeDialect dialect) {
         Optional<String> remedy = Optional.ofNullable(REMEDIES.get(key));
-        if (reading == Reading.PROJECT) {
+        if (dialect == ComposeDialect.PROJECT) {
             return remedy.filter(_ -> key.equals("volume_driver"));
         }
-        return reading != Reading.DOCKER_STACK
+        return dialect != ComposeDialect.DOCKER_STACK
                 ? remedy
                 : remedy.or(() -> Optional.ofNullable(DOCKER_REMEDIES.get(key)));
     }

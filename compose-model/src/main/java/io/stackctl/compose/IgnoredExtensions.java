@@ -30,7 +30,7 @@ final class IgnoredExtensions {
 
     /** @param validated a file without the keys that the schema rejected, which already have an error */
     static void report(Yaml.Mapping validated, Context context) {
-        if (context.reading() != Reading.DOCKER_STACK) {
+        if (context.dialect() != ComposeDialect.DOCKER_STACK) {
             new IgnoredExtensions(context)
                     .visit(validated, VersionedSchema.bundled(), YamlPath.ROOT, "at the top level");
         }

@@ -21,13 +21,13 @@ import java.util.function.Predicate;
  */
 final class Interpolator {
     private final Environment environment;
-    private final Reading reading;
+    private final ComposeDialect dialect;
     private final Diagnostics.Collector diagnostics;
     private final Set<String> warned = new HashSet<>();
 
-    Interpolator(Environment environment, Reading reading, Diagnostics.Collector diagnostics) {
+    Interpolator(Environment environment, ComposeDialect dialect, Diagnostics.Collector diagnostics) {
         this.environment = environment;
-        this.reading = reading;
+        this.dialect = dialect;
         this.diagnostics = diagnostics;
     }
 
@@ -44,7 +44,7 @@ final class Interpolator {
                 root,
                 scalar -> scalar.value() instanceof ScalarValue.Text(var text) && Conversions.mayConvert(text),
                 (path, scalar) -> selected.test(path)
-                                && Conversions.convert(path, scalar, Reading.PROJECT)
+                                && Conversions.convert(path, scalar, ComposeDialect.PROJECT)
                                         instanceof Conversions.Converted(var converted)
                         ? converted
                         : scalar);
@@ -56,13 +56,13 @@ final class Interpolator {
             return scalar;
         }
         ValueLocator locator = new ValueLocator(scalar, text);
-        return switch (Template.interpolate(text, environment::get, reading)) {
+        return switch (Template.interpolate(text, environment::get, dialect)) {
             case Template.Malformed(int offset) -> {
                 diagnostics.add(malformed(text, locator.spanOf(offset, 1)));
                 yield scalar;
             }
             case Template.Missing missing -> {
-                Template.allMissing(missing, text, environment::get, reading)
+                Template.allMissing(missing, text, environment::get, dialect)
                         .forEach(variable ->
                                 diagnostics.add(missing(variable, locator.spanOf(variable.at(), variable.length()))));
                 yield scalar;
@@ -83,7 +83,7 @@ final class Interpolator {
     }
 
     private Yaml.Scalar convert(YamlPath path, Yaml.Scalar scalar) {
-        return switch (Conversions.convert(path, scalar, reading)) {
+        return switch (Conversions.convert(path, scalar, dialect)) {
             case Conversions.Converted(var converted) -> converted;
             case Conversions.TypeMismatch(var expected) -> {
                 diagnostics.add(Diagnostic.at(
@@ -121,7 +121,7 @@ final class Interpolator {
     }
 
     private void warn(Template.Use use, boolean withinWarningLimit, ValueLocator locator) {
-        if (withinWarningLimit && reading != Reading.PROJECT) {
+        if (withinWarningLimit && dialect != ComposeDialect.PROJECT) {
             warnIfSuspicious(use, locator);
         }
         if (use.isUnsetWithoutDefault() && warned.add(use.name())) {
@@ -137,7 +137,7 @@ final class Interpolator {
         switch (use.suspiciousForm()) {
             case NONE -> {}
             case BARE_OPERATOR -> diagnostics.add(unbracedOperator(use, locator).asWarning());
-            case TEXT_AS_OPERATOR -> diagnostics.add(reading.toleratedByDocker(unbracedOperator(use, locator)));
+            case TEXT_AS_OPERATOR -> diagnostics.add(dialect.toleratedByDocker(unbracedOperator(use, locator)));
             case MISREAD_OPERATOR ->
                 diagnostics.add(Diagnostic.at(
                                 locator.spanOf(use.at(), use.length()),

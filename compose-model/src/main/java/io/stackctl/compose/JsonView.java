@@ -14,19 +14,19 @@ final class JsonView {
     /** Stands in for a date during validation, so that the schema accepts it as a number but not as an integer. */
     private static final double DATE = 0.5;
 
-    private final Reading reading;
+    private final ComposeDialect dialect;
 
-    private JsonView(Reading reading) {
-        this.reading = reading;
+    private JsonView(ComposeDialect dialect) {
+        this.dialect = dialect;
     }
 
     /** Converts a value for equality comparison. */
     static JsonNode of(Yaml yaml) {
-        return of(yaml, Reading.STACKCTL);
+        return of(yaml, ComposeDialect.STACKCTL);
     }
 
-    static JsonNode of(Yaml yaml, Reading reading) {
-        return new JsonView(reading).of(yaml, 0);
+    static JsonNode of(Yaml yaml, ComposeDialect dialect) {
+        return new JsonView(dialect).of(yaml, 0);
     }
 
     private JsonNode of(Yaml yaml, int depth) {
@@ -53,7 +53,7 @@ final class JsonView {
      * a string is required, but accepts it where a number is allowed and converts it to a string.
      */
     private JsonNode date(String text) {
-        return reading == Reading.DOCKER_STACK ? NODES.numberNode(DATE) : NODES.stringNode(text);
+        return dialect == ComposeDialect.DOCKER_STACK ? NODES.numberNode(DATE) : NODES.stringNode(text);
     }
 
     private JsonNode of(ScalarValue value) {

@@ -6,7 +6,7 @@ import io.stackctl.compose.model.Located;
 import io.stackctl.diagnostic.Code;
 import io.stackctl.diagnostic.Diagnostic;
 import io.stackctl.diagnostic.Diagnostics;
-import io.stackctl.spec.Naming;
+import io.stackctl.spec.ContainerDns;
 import io.stackctl.yaml.Yaml;
 import java.util.Map;
 import java.util.Optional;
@@ -87,20 +87,21 @@ final class KeyEffects {
             "expose",
             "remove it; services on the same network can reach each other on any port");
 
-    private final Reading reading;
+    private final ComposeDialect dialect;
     private final Diagnostics.Collector diagnostics;
 
     private final Optional<ProjectKeyEffects> project;
 
-    private KeyEffects(Yaml.Mapping file, Reading reading, Diagnostics.Collector diagnostics) {
-        this.project =
-                reading == Reading.PROJECT ? Optional.of(new ProjectKeyEffects(file, diagnostics)) : Optional.empty();
-        this.reading = reading;
+    private KeyEffects(Yaml.Mapping file, ComposeDialect dialect, Diagnostics.Collector diagnostics) {
+        this.project = dialect == ComposeDialect.PROJECT
+                ? Optional.of(new ProjectKeyEffects(file, diagnostics))
+                : Optional.empty();
+        this.dialect = dialect;
         this.diagnostics = diagnostics;
     }
 
-    static void report(Yaml.Mapping file, Reading reading, Diagnostics.Collector diagnostics) {
-        KeyEffects effects = new KeyEffects(file, reading, diagnostics);
+    static void report(Yaml.Mapping file, ComposeDialect dialect, Diagnostics.Collector diagnostics) {
+        KeyEffects effects = new KeyEffects(file, dialect, diagnostics);
         for (Yaml.Entry service : ValueReader.of(file).section("services").entries()) {
             ValueReader.asMapping(service.value())
                     .ifPresent(mapping -> effects.checkService(service.key().name(), mapping));
@@ -111,11 +112,11 @@ final class KeyEffects {
         ValueReader reader = ValueReader.of(service);
         for (Yaml.Entry entry : service.entries().values()) {
             String key = entry.key().name();
-            if ((key.equals(BuildNormalizer.KEY) && reading.builds())
+            if ((key.equals(BuildNormalizer.KEY) && dialect.builds())
                     || (project.isPresent() && project.get().report(reader, entry))) {
                 continue;
             }
-            if (reading != Reading.DOCKER_STACK && isRedundant(reader, key)) {
+            if (dialect != ComposeDialect.DOCKER_STACK && isRedundant(reader, key)) {
                 continue;
             }
             if (IGNORED.containsKey(key)) {
@@ -129,7 +130,7 @@ final class KeyEffects {
         checkRestart(reader);
         checkDns(reader);
         reader.section("networks").entries().forEach(this::checkAttachment);
-        if (reading != Reading.DOCKER_STACK
+        if (dialect != ComposeDialect.DOCKER_STACK
                 && reader.has("network_mode")
                 && reader.has("ports")
                 && AccessBinder.bind(reader).networkMode().isPresent()) {
@@ -160,7 +161,7 @@ final class KeyEffects {
      */
     private void noteHonored(String service, ValueReader reader, Yaml.Entry entry) {
         String key = entry.key().name();
-        if (reading == Reading.DOCKER_STACK) {
+        if (dialect == ComposeDialect.DOCKER_STACK) {
             warn(entry, Code.IGNORED_KEY, "docker stack ignores it");
         } else if (ProjectNamespaces.joinsAnother(key, Normalizers.textOrEmpty(entry.value()))) {
             diagnostics.add(Diagnostic.at(
@@ -188,7 +189,7 @@ final class KeyEffects {
      */
     private void checkDns(ValueReader reader) {
         for (Located<String> server : reader.locatedTexts("dns")) {
-            if (!Naming.isServer(server.value())) {
+            if (!ContainerDns.isServer(server.value())) {
                 diagnostics.add(Diagnostic.at(
                                 server.span(),
                                 Code.IGNORED_KEY,

@@ -21,11 +21,11 @@ final class Merger {
     private static final Set<String> REPLACED_KEYS = Set.of("command", "entrypoint", "x-pre-deploy");
     private static final Set<String> SHALLOW_MERGED = Set.of("ulimits");
 
-    private final Reading reading;
+    private final ComposeDialect dialect;
     private final Diagnostics.Collector diagnostics;
 
-    Merger(Reading reading, Diagnostics.Collector diagnostics) {
-        this.reading = reading;
+    Merger(ComposeDialect dialect, Diagnostics.Collector diagnostics) {
+        this.dialect = dialect;
         this.diagnostics = diagnostics;
     }
 
@@ -55,10 +55,10 @@ final class Merger {
 
     /**
      * Merges a top-level section such as {@code networks}. Under the rules of {@code docker stack} ({@link
-     * Reading#DOCKER_STACK}), a later definition replaces the earlier one instead.
+     * ComposeDialect#DOCKER_STACK}), a later definition replaces the earlier one instead.
      */
     private Yaml mergeObjects(String section, Yaml base, Yaml override) {
-        if (reading == Reading.DOCKER_STACK) {
+        if (dialect == ComposeDialect.DOCKER_STACK) {
             return shallowMerge(base, override);
         }
         ObjectMerger merger = new ObjectMerger(diagnostics);
@@ -103,7 +103,7 @@ final class Merger {
      */
     Yaml.Mapping extend(Yaml.Mapping base, Yaml.Mapping override) {
         Yaml.Mapping merged = mergeByKey(base, override, this::mergeAttribute);
-        if (reading == Reading.PROJECT) {
+        if (dialect == ComposeDialect.PROJECT) {
             merged = withScalarsOf(merged, override, Limits.MAX_SCHEMA_DEPTH);
         }
         for (Yaml.Entry entry : merged.entries().values()) {
@@ -137,7 +137,7 @@ final class Merger {
     }
 
     private Yaml mergeService(Yaml.Mapping base, Yaml.Mapping override) {
-        if (reading == Reading.PROJECT) {
+        if (dialect == ComposeDialect.PROJECT) {
             // docker compose merges files by the same rules as `extends`.
             return extend(base, override);
         }
@@ -148,7 +148,7 @@ final class Merger {
                 var all = (Yaml.Sequence) list.get();
                 merged = merged.with(
                         keyed.attribute(),
-                        reading == Reading.DOCKER_STACK
+                        dialect == ComposeDialect.DOCKER_STACK
                                 ? keyed.collapse(all, diagnostics)
                                 : keyed.merge(base, override, all.span()));
             }
@@ -157,7 +157,8 @@ final class Merger {
     }
 
     private Yaml mergeAttribute(String key, Yaml base, Yaml override) {
-        if (REPLACED_KEYS.contains(key) || (key.equals(BackupExtension.KEY) && reading != Reading.DOCKER_STACK)) {
+        if (REPLACED_KEYS.contains(key)
+                || (key.equals(BackupExtension.KEY) && dialect != ComposeDialect.DOCKER_STACK)) {
             return override;
         }
         if (SHALLOW_MERGED.contains(key)) {
@@ -209,7 +210,7 @@ final class Merger {
     private Yaml mergeNetworkAttachments(Yaml.Mapping base, Yaml.Mapping override) {
         return mergeByKey(base, override, (_, baseValue, overrideValue) -> {
             if (baseValue instanceof Yaml.Mapping earlier && overrideValue instanceof Yaml.Mapping) {
-                return reading == Reading.PROJECT
+                return dialect == ComposeDialect.PROJECT
                         ? withAliasesOf(earlier, (Yaml.Mapping) shallowMerge(baseValue, overrideValue))
                         : shallowMerge(baseValue, overrideValue);
             }

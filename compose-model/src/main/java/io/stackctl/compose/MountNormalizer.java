@@ -28,7 +28,8 @@ final class MountNormalizer {
                             "propagation",
                             Normalizers::text,
                             "selinux",
-                            (value, context) -> Optional.of(value).filter(_ -> context.reading() == Reading.PROJECT),
+                            (value, context) ->
+                                    Optional.of(value).filter(_ -> context.dialect() == ComposeDialect.PROJECT),
                             CREATE_HOST_PATH,
                             Normalizers.stackctlOnly(MountNormalizer::createHostPath)))),
             Map.entry(BackupExtension.KEY, Normalizers.stackctlOnly((value, _) -> Optional.of(value))),
@@ -70,7 +71,7 @@ final class MountNormalizer {
                 context.reject(span, Code.INVALID_VOLUME, "invalid volume: " + reason, hint(scalar));
             case VolumeSyntax.Parsed parsed -> {
                 Optional<String> selinux = parsed.ignored().stream()
-                        .filter(option -> option.equalsIgnoreCase("z") && context.reading() == Reading.PROJECT)
+                        .filter(option -> option.equalsIgnoreCase("z") && context.dialect() == ComposeDialect.PROJECT)
                         .findFirst();
                 parsed.ignored().stream()
                         .filter(option -> !selinux.equals(Optional.of(option)) && !CONSISTENCY_OPTIONS.contains(option))
@@ -80,7 +81,9 @@ final class MountNormalizer {
                     mount = Trees.put(mount, List.of("bind", "selinux"), Yaml.Scalar.text(selinux.get(), span));
                 }
                 yield Optional.of(
-                        parsed.bind() && context.reading() == Reading.PROJECT ? withCreateHostPath(mount) : mount);
+                        parsed.bind() && context.dialect() == ComposeDialect.PROJECT
+                                ? withCreateHostPath(mount)
+                                : mount);
             }
         };
     }
@@ -96,7 +99,7 @@ final class MountNormalizer {
      * default to true there.
      */
     private static Optional<Yaml> createHostPath(Yaml value, Context context) {
-        return context.reading() == Reading.PROJECT ? Optional.of(value) : Normalizers.flag(value, context);
+        return context.dialect() == ComposeDialect.PROJECT ? Optional.of(value) : Normalizers.flag(value, context);
     }
 
     private static Optional<Yaml> owner(Yaml value, Context context) {
@@ -170,7 +173,7 @@ final class MountNormalizer {
         String path = expandHome(source.get(), span, context);
         boolean absolute = PathNames.isAbsolute(path) || PathNames.isAbsoluteOnWindows(path);
         String resolved = absolute ? path : context.absolute(path);
-        if (context.reading() != Reading.PROJECT) {
+        if (context.dialect() != ComposeDialect.PROJECT) {
             return Optional.of(mount.with("source", Yaml.Scalar.text(resolved, span)));
         }
         // Keep the original source: only the path as written shows whether it refers to the project's files or to a

@@ -48,7 +48,7 @@ record NestedVariable(String name, String operator, String operand, int at, int 
     }
 
     /** @param braces the brace matches of the text that contains the variable */
-    Result replace(Function<String, Optional<String>> variables, Reading reading, Braces braces, int depth) {
+    Result replace(Function<String, Optional<String>> variables, ComposeDialect dialect, Braces braces, int depth) {
         Optional<String> value = variables.apply(name);
         boolean isSet = operator.startsWith(":") ? !value.orElse("").isEmpty() : value.isPresent();
         boolean takesOperand = operator.endsWith("+") == isSet;
@@ -56,7 +56,7 @@ record NestedVariable(String name, String operator, String operand, int at, int 
             return new Interpolated(operator.endsWith("+") ? "" : value.orElse(""), List.of(use(value)), List.of());
         }
         return switch (Template.interpolate(
-                operand, variables, reading, braces.forSubstring(operandAt, operand), depth + 1)) {
+                operand, variables, dialect, braces.forSubstring(operandAt, operand), depth + 1)) {
             case Malformed(int inner) -> new Malformed(operandAt + inner);
             case Missing(var missing, var message, int inner, int length) ->
                 new Missing(missing, message, operandAt + inner, length);

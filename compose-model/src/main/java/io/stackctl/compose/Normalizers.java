@@ -29,7 +29,7 @@ final class Normalizers {
     /** A boolean; omitted if {@code false}, except in a project, where it overrides an earlier file. */
     static Optional<Yaml> flag(Yaml value, Context context) {
         return Optional.of(value)
-                .filter(candidate -> ValueReader.isTrue(candidate) || context.reading() == Reading.PROJECT);
+                .filter(candidate -> ValueReader.isTrue(candidate) || context.dialect() == ComposeDialect.PROJECT);
     }
 
     /** Any value, unchanged, including {@code false} and 0. */
@@ -86,7 +86,7 @@ final class Normalizers {
     static Optional<Yaml> size(Yaml value, Context context) {
         String text = textOrEmpty(value);
         OptionalLong bytes =
-                context.reading() == Reading.DOCKER_STACK ? Sizes.parseLikeDocker(text) : Sizes.parse(text);
+                context.dialect() == ComposeDialect.DOCKER_STACK ? Sizes.parseLikeDocker(text) : Sizes.parse(text);
         if (bytes.isEmpty()) {
             return context.reject(
                     value.span(), Code.INVALID_SIZE, "invalid size", "for example, `64M`, `1.5G` or `4096`");
@@ -104,7 +104,7 @@ final class Normalizers {
         return size(value, context).map(bytes -> Yaml.Scalar.number(Long.parseLong(textOrEmpty(bytes)), value.span()));
     }
 
-    /** Wraps the normalizer of a key that is supported only for {@link Reading#PROJECT}. */
+    /** Wraps the normalizer of a key that is supported only for {@link ComposeDialect#PROJECT}. */
     record ProjectOnly(ValueNormalizer normalizer) implements ValueNormalizer {
         @Override
         public Optional<Yaml> apply(Yaml value, Context context) {
@@ -115,7 +115,7 @@ final class Normalizers {
     /** Wraps the normalizer of a key that Docker silently drops. */
     static ValueNormalizer stackctlOnly(ValueNormalizer normalizer) {
         return (value, context) -> {
-            if (context.reading() != Reading.DOCKER_STACK) {
+            if (context.dialect() != ComposeDialect.DOCKER_STACK) {
                 return normalizer.apply(value, context);
             }
             context.warn(
@@ -215,7 +215,8 @@ final class Normalizers {
         List<Yaml.Entry> entries = new ArrayList<>();
         mapping.entries().forEach((key, entry) -> {
             ValueNormalizer normalizer = keys.get(key);
-            if (normalizer != null && (!(normalizer instanceof ProjectOnly) || context.reading() == Reading.PROJECT)) {
+            if (normalizer != null
+                    && (!(normalizer instanceof ProjectOnly) || context.dialect() == ComposeDialect.PROJECT)) {
                 normalizer
                         .apply(entry.value(), context)
                         .ifPresent(value -> entries.add(new Yaml.Entry(entry.key(), value)));

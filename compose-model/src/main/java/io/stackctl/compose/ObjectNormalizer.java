@@ -80,7 +80,7 @@ final class ObjectNormalizer {
         Yaml.Mapping volume = Normalizers.apply(mapping(value), VOLUME, context);
         if (!isExternal(volume)) {
             List<Yaml.Entry> entries = new ArrayList<>(volume.entries().values());
-            if (context.reading() != Reading.DOCKER_STACK) {
+            if (context.dialect() != ComposeDialect.DOCKER_STACK) {
                 Stream.of(DISPOSABLE, BackupExtension.KEY, StandbyExtension.KEY)
                         .forEach(extension -> mapping(value).entry(extension).ifPresent(entries::add));
             }
@@ -125,7 +125,7 @@ final class ObjectNormalizer {
             return withExtensions(object, value);
         }
         Optional<Located<String>> emptyContent = ValueReader.of(mapping(value)).located("content");
-        if (file.isEmpty() && emptyContent.isPresent() && context.reading() != Reading.DOCKER_STACK) {
+        if (file.isEmpty() && emptyContent.isPresent() && context.dialect() != ComposeDialect.DOCKER_STACK) {
             // Normalizing removes empty text, which would make this look like an object without any source.
             return withExtensions(
                     object.with(
@@ -157,7 +157,8 @@ final class ObjectNormalizer {
     /** Normalizes sizes and segments in {@code x-cluster-spec}, the only volume extension that Docker interprets. */
     private static Optional<Yaml> clusterSpec(Yaml value, Context context) {
         Yaml.Mapping declared = mapping(value);
-        if (context.reading() != Reading.DOCKER_STACK && declared.entries().containsKey(CLUSTER_SPEC)) {
+        if (context.dialect() != ComposeDialect.DOCKER_STACK
+                && declared.entries().containsKey(CLUSTER_SPEC)) {
             context.warn(
                     ValueReader.of(declared).keySpan(CLUSTER_SPEC),
                     Code.IGNORED_KEY,

@@ -93,7 +93,7 @@ final class PortNormalizer {
     /** An empty address means all addresses, so a variable without a value would make a private port public. */
     private static void checkEmptyAddress(Yaml.Scalar scalar, Context context) {
         scalar.template()
-                .filter(_ -> context.reading() != Reading.DOCKER_STACK)
+                .filter(_ -> context.dialect() != ComposeDialect.DOCKER_STACK)
                 .map(LEADING_VARIABLE::matcher)
                 .filter(Matcher::lookingAt)
                 .map(match -> Objects.requireNonNullElse(match.group(1), match.group(2)))
@@ -110,7 +110,7 @@ final class PortNormalizer {
         if (!(value instanceof Yaml.Scalar scalar) || !(scalar.value() instanceof ScalarValue.Text(var text))) {
             return Normalizers.nonZeroNumber(value, context);
         }
-        if (context.reading() == Reading.PROJECT && text.matches("([0-9]{1,5}-[0-9]{1,5})?")) {
+        if (context.dialect() == ComposeDialect.PROJECT && text.matches("([0-9]{1,5}-[0-9]{1,5})?")) {
             // Compose publishes any one free port of a range, so use the first. An empty string means any port, so let
             // the cluster assign one.
             return Optional.of(text.split("-", -1)[0])
@@ -140,7 +140,7 @@ final class PortNormalizer {
         }
         entries.add(entry("protocol", Yaml.Scalar.text(port.protocol(), origin.span())));
         port.address().filter(address -> !address.equals("0.0.0.0")).ifPresent(address -> {
-            if (context.reading() != Reading.DOCKER_STACK) {
+            if (context.dialect() != ComposeDialect.DOCKER_STACK) {
                 entries.add(entry(HOST_IP, Yaml.Scalar.text(address, origin.span())));
             } else {
                 context.warn(

@@ -71,14 +71,14 @@ public final class ProjectFiles {
             return chosen;
         }
         Diagnostics.Collector diagnostics = new Diagnostics.Collector();
-        ComposeReader reader = new ComposeReader(files, Reading.PROJECT, diagnostics);
+        ComposeReader reader = new ComposeReader(files, ComposeDialect.PROJECT, diagnostics);
         List<String> paths = names.stream()
                 .flatMap(name -> Arrays.stream(name.split(",", -1)))
                 .map(name -> PathNames.resolve(files.workingDirectory(), name))
                 .toList();
         String directory = PathNames.parent(paths.getFirst());
         String name = directory.substring(directory.lastIndexOf('/') + 1);
-        Interpolator interpolator = new Interpolator(environment, Reading.PROJECT, diagnostics);
+        Interpolator interpolator = new Interpolator(environment, ComposeDialect.PROJECT, diagnostics);
         for (String path : paths) {
             Optional<Yaml> declared =
                     reader.read(0, path, path).flatMap(file -> file.root().get("name"));

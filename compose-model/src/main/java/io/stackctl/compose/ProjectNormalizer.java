@@ -11,7 +11,7 @@ import java.util.Optional;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The service keys that are normalized differently for {@link Reading#PROJECT}. */
+/** The service keys that are normalized differently for {@link ComposeDialect#PROJECT}. */
 final class ProjectNormalizer {
     private static final Map<String, ValueNormalizer> KEYS = Map.ofEntries(
             entry("command", (value, context) -> commandOrElse(value, context, List.of())),

@@ -13,18 +13,18 @@ import tools.jackson.databind.JsonNode;
  * the structure and still find further errors.
  */
 final class SchemaCheck {
-    private final Reading reading;
+    private final ComposeDialect dialect;
     private final Diagnostics.Collector diagnostics;
 
-    SchemaCheck(Reading reading, Diagnostics.Collector diagnostics) {
-        this.reading = reading;
+    SchemaCheck(ComposeDialect dialect, Diagnostics.Collector diagnostics) {
+        this.dialect = dialect;
         this.diagnostics = diagnostics;
     }
 
     Yaml.Mapping check(Yaml.Mapping file, ComposeVersion version) {
 
-        VersionedSchema schema = VersionedSchema.of(version, reading);
-        JsonNode view = JsonView.of(file, reading);
+        VersionedSchema schema = VersionedSchema.of(version, dialect);
+        JsonNode view = JsonView.of(file, dialect);
         SchemaMessages messages = new SchemaMessages(schema, version, file);
         List<YamlPath> invalid = new ArrayList<>();
         for (Error error : schema.validate(view)) {

@@ -24,7 +24,7 @@ import java.util.TreeMap;
 final class ServiceBinder {
     private ServiceBinder() {}
 
-    static Service bind(Yaml.Key key, ValueReader service, Reading reading) {
+    static Service bind(Yaml.Key key, ValueReader service, ComposeDialect dialect) {
         return new Service(
                 key.name(),
                 key.span(),
@@ -52,13 +52,13 @@ final class ServiceBinder {
                 DeployBinder.bind(service.section("deploy")),
                 service.located("restart"),
                 DependencyNormalizer.bind(service),
-                new Service.Pace(
+                new Service.Timings(
                         service.located("x-drain"), service.located("x-progress-deadline"), service.located("x-lease")),
                 service.texts("x-pre-deploy"),
                 ScheduleExtension.bind(service),
-                reading.builds() ? BuildNormalizer.bind(service) : Optional.empty(),
-                reading == Reading.PROJECT ? HookNormalizer.bind(service) : Hooks.NONE,
-                reading == Reading.PROJECT ? DeviceRequestNormalizer.bind(service) : List.of());
+                dialect.builds() ? BuildNormalizer.bind(service) : Optional.empty(),
+                dialect == ComposeDialect.PROJECT ? HookNormalizer.bind(service) : Hooks.NONE,
+                dialect == ComposeDialect.PROJECT ? DeviceRequestNormalizer.bind(service) : List.of());
     }
 
     private static Command command(ValueReader service) {

@@ -30,13 +30,13 @@ final class ServiceCheck {
 
     private final ComposeFile file;
     private final Service service;
-    private final Reading reading;
+    private final ComposeDialect dialect;
     private final Diagnostics.Collector diagnostics;
 
-    ServiceCheck(ComposeFile file, Service service, Reading reading, Diagnostics.Collector diagnostics) {
+    ServiceCheck(ComposeFile file, Service service, ComposeDialect dialect, Diagnostics.Collector diagnostics) {
         this.file = file;
         this.service = service;
-        this.reading = reading;
+        this.dialect = dialect;
         this.diagnostics = diagnostics;
     }
 
@@ -58,7 +58,7 @@ final class ServiceCheck {
                         Code.INVALID_VALUE,
                         "`" + platform.value() + "` is not a valid platform",
                         "for example, `linux/amd64`"));
-        if (reading != Reading.DOCKER_STACK) {
+        if (dialect != ComposeDialect.DOCKER_STACK) {
             checkDuplicateTargets();
             service.ports().forEach(this::checkPort);
         }
@@ -109,7 +109,7 @@ final class ServiceCheck {
         options.bind().ifPresent(block -> checkOptionsMatchType("bind", type, block.span()));
         options.volume().ifPresent(block -> checkOptionsMatchType("volume", type, block.span()));
         options.tmpfs().ifPresent(block -> checkOptionsMatchType("tmpfs", type, block.span()));
-        if (reading != Reading.DOCKER_STACK && mount.target().isEmpty()) {
+        if (dialect != ComposeDialect.DOCKER_STACK && mount.target().isEmpty()) {
             report(mount.span(), Code.INVALID_VOLUME, "this mount has no target", "add `target: /path`");
         }
         if (type.equals("tmpfs") && mount.source().isPresent()) {

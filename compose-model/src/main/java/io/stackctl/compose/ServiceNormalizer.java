@@ -146,7 +146,7 @@ final class ServiceNormalizer {
 
     static Yaml.Mapping apply(Yaml.Mapping service, Context context) {
         // A project's env files are read after merging.
-        Yaml.Mapping known = context.reading() == Reading.PROJECT
+        Yaml.Mapping known = context.dialect() == ComposeDialect.PROJECT
                 ? Normalizers.apply(service, PROJECT_KEYS, context)
                 : EnvironmentNormalizer.resolve(Normalizers.apply(service, KEYS, context), context);
         List<Yaml.Entry> entries = new ArrayList<>(known.entries().values());
@@ -158,7 +158,7 @@ final class ServiceNormalizer {
 
     /** Docker keeps extension fields unchanged. Some stackctl extensions have several forms and are normalized. */
     private static Optional<Yaml.Entry> extension(Yaml.Entry entry, Context context) {
-        if (context.reading() == Reading.DOCKER_STACK) {
+        if (context.dialect() == ComposeDialect.DOCKER_STACK) {
             return Optional.of(entry);
         }
         if (entry.key().name().equals(ScheduleExtension.KEY)) {
@@ -183,7 +183,7 @@ final class ServiceNormalizer {
     }
 
     private static Optional<Yaml> build(Yaml value, Context context) {
-        if (context.reading().builds()) {
+        if (context.dialect().builds()) {
             return BuildNormalizer.apply(value, context);
         }
         if (value instanceof Yaml.Scalar scalar) {
@@ -227,7 +227,7 @@ final class ServiceNormalizer {
 
     private static Optional<Yaml> number(NumberOption option, Yaml value, Context context) {
         var key = "`" + option.key() + "`";
-        if (context.reading() == Reading.DOCKER_STACK) {
+        if (context.dialect() == ComposeDialect.DOCKER_STACK) {
             context.warn(value.span(), Code.IGNORED_KEY, key + " is not passed to the container", "it is ignored");
             return Optional.empty();
         }
@@ -312,7 +312,7 @@ final class ServiceNormalizer {
      */
     private static Optional<Yaml> ulimit(Yaml value, Context context) {
         boolean real = value instanceof Yaml.Scalar scalar && scalar.value() instanceof ScalarValue.Real;
-        return real && context.reading() == Reading.DOCKER_STACK
+        return real && context.dialect() == ComposeDialect.DOCKER_STACK
                 ? context.reject(value.span(), Code.WRONG_TYPE, "a ulimit must be an integer", "use digits only")
                 : Normalizers.number(value, context);
     }

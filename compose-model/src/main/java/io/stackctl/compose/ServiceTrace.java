@@ -139,7 +139,7 @@ final class ServiceTrace {
             uses.merge(ENVIRONMENT, List.of(new Use(Kind.OPTIONAL_ENV_FILE, path, false)), ServiceTrace::concat);
             return;
         }
-        boolean project = context.reading() == Reading.PROJECT;
+        boolean project = context.dialect() == ComposeDialect.PROJECT;
         boolean required =
                 longForm.flatMap(form -> form.optionalFlag("required")).orElse(true);
         boolean dotEnvSyntax = longForm.map(form -> !form.has("format")).orElse(project);

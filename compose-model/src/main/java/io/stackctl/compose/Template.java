@@ -12,12 +12,12 @@ import java.util.function.Function;
  * Interpolates variables in one string: {@code $NAME}, {@code ${NAME}}, {@code ${NAME:-default}}, {@code
  * ${NAME-default}}, {@code ${NAME:?message}}, {@code ${NAME?message}}, and {@code $$} for a dollar sign.
  *
- * <p>Except in {@link Reading#PROJECT}, an operator works without braces, and then consumes everything up to the next
- * <code>}</code> or the end of the string. {@link Reading#DOCKER_STACK} also matches operators by precedence, not
+ * <p>Except in {@link ComposeDialect#PROJECT}, an operator works without braces, and then consumes everything up to the next
+ * <code>}</code> or the end of the string. {@link ComposeDialect#DOCKER_STACK} also matches operators by precedence, not
  * position: {@code :-}, then {@code -}, then {@code :?}, then {@code ?}. There, <code>${A:?no-value}</code> has a
  * default.
  *
- * <p>{@link Reading#STACKCTL} also supports forms that Docker does not; see {@link NestedVariable}.
+ * <p>{@link ComposeDialect#STACKCTL} also supports forms that Docker does not; see {@link NestedVariable}.
  */
 final class Template {
     private Template() {}
@@ -30,7 +30,7 @@ final class Template {
      * @param uses the references that need a warning: those with a {@link SuspiciousForm}, and the first reference to
      *     each unset variable
      * @param droppedDollars the indexes of stray dollar signs that precede a variable, which only {@link
-     *     Reading#DOCKER_STACK} drops
+     *     ComposeDialect#DOCKER_STACK} drops
      */
     record Interpolated(String text, List<Use> uses, List<Integer> droppedDollars) implements Result {}
 
@@ -71,17 +71,17 @@ final class Template {
         return text.indexOf('$') >= 0;
     }
 
-    static Result interpolate(String text, Function<String, Optional<String>> variables, Reading reading) {
-        return interpolate(text, variables, reading, Braces.of(text), 0);
+    static Result interpolate(String text, Function<String, Optional<String>> variables, ComposeDialect dialect) {
+        return interpolate(text, variables, dialect, Braces.of(text), 0);
     }
 
     /** Returns the first missing variable and the missing variables after it, up to a limit. */
     static List<Missing> allMissing(
-            Missing first, String text, Function<String, Optional<String>> variables, Reading reading) {
+            Missing first, String text, Function<String, Optional<String>> variables, ComposeDialect dialect) {
         List<Missing> all = new ArrayList<>(List.of(first));
         while (all.size() < Limits.MAX_WARNINGS_PER_VALUE) {
             int from = all.getLast().at() + all.getLast().length();
-            if (!(interpolate(text.substring(from), variables, reading) instanceof Missing next)) {
+            if (!(interpolate(text.substring(from), variables, dialect) instanceof Missing next)) {
                 break;
             }
             all.add(new Missing(next.name(), next.message(), from + next.at(), next.length()));
@@ -91,7 +91,11 @@ final class Template {
 
     /** @param depth the current nesting depth */
     static Result interpolate(
-            String text, Function<String, Optional<String>> variables, Reading reading, Braces braces, int depth) {
+            String text,
+            Function<String, Optional<String>> variables,
+            ComposeDialect dialect,
+            Braces braces,
+            int depth) {
         StringBuilder out = new StringBuilder();
         Set<String> unset = new HashSet<>();
         int lastUse = -1;
@@ -109,13 +113,13 @@ final class Template {
             }
             boolean unclosed = text.startsWith("{", dollar + 1) && !braces.hasClosingAfter(dollar);
             Optional<NestedVariable> nested =
-                    !unclosed && reading != Reading.DOCKER_STACK && depth < Limits.MAX_VARIABLE_DEPTH
+                    !unclosed && dialect != ComposeDialect.DOCKER_STACK && depth < Limits.MAX_VARIABLE_DEPTH
                             ? NestedVariable.parseAt(text, dollar, braces)
                             : Optional.empty();
             if (nested.isPresent()) {
                 from = nested.get().end();
                 lastUse = dollar;
-                switch (nested.get().replace(variables, reading, braces, depth)) {
+                switch (nested.get().replace(variables, dialect, braces, depth)) {
                     case Interpolated replaced -> {
                         out.append(replaced.text());
                         uses.addAll(replaced.uses());
@@ -129,7 +133,7 @@ final class Template {
                 }
                 continue;
             }
-            Optional<Reference> reference = unclosed ? Optional.empty() : Reference.parseAt(text, dollar, reading);
+            Optional<Reference> reference = unclosed ? Optional.empty() : Reference.parseAt(text, dollar, dialect);
             if (reference.isEmpty()) {
                 literal.set(out.length() + malformed.size());
                 brokenBraces |= text.startsWith("{", dollar + 1);
@@ -138,7 +142,7 @@ final class Template {
                 continue;
             }
             from = reference.get().end();
-            Substitution substitution = Substitution.of(reference.get(), reading);
+            Substitution substitution = Substitution.of(reference.get(), dialect);
             Optional<String> value = variables.apply(substitution.name());
             int length = from - dollar;
             if (substitution.isMissing(value)) {
@@ -158,17 +162,17 @@ final class Template {
             out.append(substitution.value(value));
         }
         out.append(text, from, text.length());
-        if (malformed.isEmpty() || (reading == Reading.DOCKER_STACK && lastUse > malformed.getLast())) {
+        if (malformed.isEmpty() || (dialect == ComposeDialect.DOCKER_STACK && lastUse > malformed.getLast())) {
             return new Interpolated(out.toString(), uses, malformed);
         }
         // Docker rejects this string, or drops a part of it. Compose keeps each dollar sign that does not start a
         // variable, unless a brace
         // follows it.
-        if (reading != Reading.DOCKER_STACK && !brokenBraces) {
+        if (dialect != ComposeDialect.DOCKER_STACK && !brokenBraces) {
             return new Interpolated(withDollars(out, literal), uses, List.of());
         }
         return new Malformed(malformed.reversed().stream()
-                .filter(at -> reading == Reading.DOCKER_STACK || text.startsWith("{", at + 1))
+                .filter(at -> dialect == ComposeDialect.DOCKER_STACK || text.startsWith("{", at + 1))
                 .findFirst()
                 .orElseThrow());
     }
@@ -216,14 +220,14 @@ final class Template {
      */
     private record Reference(String body, boolean plain, boolean braced, int end) {
         /** Parses the reference whose dollar sign is at this index, if there is one. */
-        static Optional<Reference> parseAt(String text, int dollar, Reading reading) {
+        static Optional<Reference> parseAt(String text, int dollar, ComposeDialect dialect) {
             boolean braced = text.startsWith("{", dollar + 1);
             int start = braced ? dollar + 2 : dollar + 1;
             int nameEnd = VariableName.end(text, start);
             if (nameEnd == start) {
                 return Optional.empty();
             }
-            int end = !braced && reading == Reading.PROJECT ? nameEnd : operandEnd(text, nameEnd);
+            int end = !braced && dialect == ComposeDialect.PROJECT ? nameEnd : operandEnd(text, nameEnd);
             if (braced && !text.startsWith("}", end)) {
                 return Optional.empty();
             }
@@ -242,14 +246,14 @@ final class Template {
     }
 
     private record Substitution(String name, Operator operator, String operand) {
-        static Substitution of(Reference reference, Reading reading) {
+        static Substitution of(Reference reference, ComposeDialect dialect) {
             String body = reference.body();
             if (reference.plain()) {
                 return new Substitution(body, Operator.NONE, "");
             }
             for (Operator operator : Operator.values()) {
                 int at = body.indexOf(operator.sign);
-                boolean applies = reading == Reading.DOCKER_STACK ? at >= 0 : at == VariableName.end(body, 0);
+                boolean applies = dialect == ComposeDialect.DOCKER_STACK ? at >= 0 : at == VariableName.end(body, 0);
                 if (operator != Operator.NONE && applies) {
                     String operand = body.substring(at + operator.sign.length());
                     return new Substitution(body.substring(0, at), operator, operand);

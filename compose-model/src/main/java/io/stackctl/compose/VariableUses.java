@@ -26,7 +26,7 @@ final class VariableUses {
                 case Yaml.Sequence sequence -> pending.addAll(sequence.items());
                 case Yaml.Scalar scalar -> {
                     if (scalar.value() instanceof ScalarValue.Text(var text) && Template.hasVariables(text)) {
-                        var _ = Template.interpolate(text, name -> lookUp(name, names, context), context.reading());
+                        var _ = Template.interpolate(text, name -> lookUp(name, names, context), context.dialect());
                     }
                 }
             }
@@ -89,7 +89,7 @@ final class VariableUses {
         if (written.isEmpty()) {
             return of(List.of(name), context);
         }
-        return written.get().isEmpty() && context.reading() != Reading.PROJECT
+        return written.get().isEmpty() && context.dialect() != ComposeDialect.PROJECT
                 ? List.of(new Use(
                         Kind.SHELL_VALUE, name, hasText(context.environment().getFromProcess(name))))
                 : List.of();

@@ -39,10 +39,10 @@ final class VersionedSchema {
      */
     static final String SPECIFICATION = "spec";
 
-    /** A {@code since} value for the keys and types that only {@link Reading#PROJECT} accepts. */
+    /** A {@code since} value for the keys and types that only {@link ComposeDialect#PROJECT} accepts. */
     private static final String PROJECT = "project";
 
-    private record SchemaVariant(ComposeVersion version, Reading reading) {}
+    private record SchemaVariant(ComposeVersion version, ComposeDialect dialect) {}
 
     private static final Map<SchemaVariant, VersionedSchema> CACHE = new ConcurrentHashMap<>();
 
@@ -65,10 +65,10 @@ final class VersionedSchema {
     }
 
     /**
-     * Returns the schema for a version. Schemas are built lazily and cached, one for each version and {@link Reading}.
+     * Returns the schema for a version. Schemas are built lazily and cached, one for each version and {@link ComposeDialect}.
      */
-    static VersionedSchema of(ComposeVersion version, Reading reading) {
-        return CACHE.computeIfAbsent(new SchemaVariant(version, reading), VersionedSchema::create);
+    static VersionedSchema of(ComposeVersion version, ComposeDialect dialect) {
+        return CACHE.computeIfAbsent(new SchemaVariant(version, dialect), VersionedSchema::create);
     }
 
     private static VersionedSchema create(SchemaVariant variant) {
@@ -153,14 +153,14 @@ final class VersionedSchema {
         if (uniqueBefore != null && !isNewer(uniqueBefore, variant)) {
             object.remove("uniqueItems");
         }
-        if (variant.reading() == Reading.PROJECT) {
+        if (variant.dialect() == ComposeDialect.PROJECT) {
             // Compose drops duplicates before it validates, and allows extension fields in every object.
             object.remove("uniqueItems");
             if (object.has("properties") && object.has("additionalProperties")) {
                 object.withObjectProperty("patternProperties").putObject("^x-");
             }
         }
-        if (object.remove("openForPeer") != null && variant.reading() == Reading.DOCKER_STACK) {
+        if (object.remove("openForPeer") != null && variant.dialect() == ComposeDialect.DOCKER_STACK) {
             object.putObject("additionalProperties")
                     .putArray("type")
                     .add("object")
@@ -184,10 +184,10 @@ final class VersionedSchema {
             return false;
         }
         if (since.asString().equals(PROJECT)) {
-            return variant.reading() != Reading.PROJECT;
+            return variant.dialect() != ComposeDialect.PROJECT;
         }
         return since.asString().equals(SPECIFICATION)
-                ? variant.reading() == Reading.DOCKER_STACK
+                ? variant.dialect() == ComposeDialect.DOCKER_STACK
                 : variant.version()
                         .isBefore(ComposeVersion.parse(since.asString()).orElseThrow());
     }

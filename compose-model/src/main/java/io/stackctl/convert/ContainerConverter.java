@@ -1,6 +1,6 @@
 package io.stackctl.convert;
 
-import io.stackctl.compose.Reading;
+import io.stackctl.compose.ComposeDialect;
 import io.stackctl.compose.model.Access;
 import io.stackctl.compose.model.Build;
 import io.stackctl.compose.model.Command;
@@ -13,12 +13,12 @@ import io.stackctl.compose.model.Service;
 import io.stackctl.diagnostic.Diagnostics;
 import io.stackctl.option.NumberOption;
 import io.stackctl.option.TmpfsLabels;
+import io.stackctl.spec.ContainerDns;
 import io.stackctl.spec.ContainerSpec;
 import io.stackctl.spec.Defaults;
 import io.stackctl.spec.DeviceRequest;
 import io.stackctl.spec.Hooks;
 import io.stackctl.spec.LogDriver;
-import io.stackctl.spec.Naming;
 import io.stackctl.spec.NodeAccess;
 import io.stackctl.spec.Privileges;
 import io.stackctl.spec.project.ProjectLifecycle;
@@ -34,13 +34,13 @@ final class ContainerConverter {
     private final MountConverter mounts;
     private final SecretConverter secrets;
 
-    private final Reading reading;
+    private final ComposeDialect dialect;
 
-    ContainerConverter(StackScope scope, ComposeFile file, Reading reading, Diagnostics.Collector diagnostics) {
-        this.reading = reading;
+    ContainerConverter(StackScope scope, ComposeFile file, ComposeDialect dialect, Diagnostics.Collector diagnostics) {
+        this.dialect = dialect;
         this.scope = scope;
         this.file = file;
-        this.mounts = new MountConverter(scope, file, reading, diagnostics);
+        this.mounts = new MountConverter(scope, file, dialect, diagnostics);
         this.secrets = new SecretConverter(scope);
     }
 
@@ -48,7 +48,7 @@ final class ContainerConverter {
         var spec = new ContainerSpec(
                 image(service),
                 command(service.command(), service.hooks(), hasLiteralBraces(service)),
-                naming(service),
+                dns(service),
                 new TreeMap<>(scope.labels(service.labels())),
                 mounts.convert(service),
                 secrets.convert(service.secrets(), file.secrets()),
@@ -78,7 +78,7 @@ final class ContainerConverter {
 
     /** Only an exported project has the lifecycle label in its file, and its braces are already escaped. */
     private boolean hasLiteralBraces(Service service) {
-        return reading == Reading.PROJECT && !service.deploy().labels().containsKey(ProjectLifecycle.LABEL);
+        return dialect == ComposeDialect.PROJECT && !service.deploy().labels().containsKey(ProjectLifecycle.LABEL);
     }
 
     private static io.stackctl.spec.Command command(Command command, Hooks hooks, boolean literalBraces) {
@@ -101,8 +101,8 @@ final class ContainerConverter {
                 hooks);
     }
 
-    private static Naming naming(Service service) {
-        return new Naming(
+    private static ContainerDns dns(Service service) {
+        return new ContainerDns(
                 service.names().hostname(),
                 service.names().domain(),
                 service.names().extraHosts().stream()
@@ -113,9 +113,10 @@ final class ContainerConverter {
                 service.names().dnsOptions());
     }
 
-    private static Naming.Host host(Located<String> text) {
+    private static ContainerDns.Host host(Located<String> text) {
         int colon = text.value().indexOf(':');
-        return new Naming.Host(text.value().substring(0, colon), text.value().substring(colon + 1));
+        return new ContainerDns.Host(
+                text.value().substring(0, colon), text.value().substring(colon + 1));
     }
 
     private static io.stackctl.spec.Healthcheck healthcheck(Healthcheck check) {

@@ -6,12 +6,12 @@ import io.stackctl.option.ContainerOption;
 import io.stackctl.option.TmpfsLabels;
 import io.stackctl.option.TmpfsOptions;
 import io.stackctl.spec.Command;
+import io.stackctl.spec.ContainerDns;
 import io.stackctl.spec.ContainerSpec;
 import io.stackctl.spec.Defaults;
 import io.stackctl.spec.FileReference;
 import io.stackctl.spec.Healthcheck;
 import io.stackctl.spec.MountSpec;
-import io.stackctl.spec.Naming;
 import io.stackctl.spec.Privileges;
 import io.stackctl.spec.ServiceSpec;
 import java.time.Duration;
@@ -45,7 +45,7 @@ final class ContainerExport {
         var export = new ContainerExport(body, service.container(), names, volumes, warn);
         body.put("image", image(service));
         export.command();
-        export.naming(service.container().naming());
+        export.dns(service.container().dns());
         export.mounts();
         export.files("secrets", service.container().secrets());
         export.files("configs", service.container().configs());
@@ -154,18 +154,18 @@ final class ContainerExport {
         }
     }
 
-    private void naming(Naming naming) {
-        naming.hostname().ifPresent(name -> body.put("hostname", name));
-        naming.domain().ifPresent(domain -> body.put("domainname", domain));
+    private void dns(ContainerDns dns) {
+        dns.hostname().ifPresent(name -> body.put("hostname", name));
+        dns.domain().ifPresent(domain -> body.put("domainname", domain));
         putDistinct(
                 "extra_hosts",
-                naming.hosts().stream()
+                dns.hosts().stream()
                         .map(host -> host.name() + ":" + host.address())
                         .toList());
-        putDistinct("dns", naming.servers());
-        putDistinct("dns_search", naming.search());
-        if (!naming.options().isEmpty()) {
-            putDistinct("dns_opt", naming.options());
+        putDistinct("dns", dns.servers());
+        putDistinct("dns_search", dns.search());
+        if (!dns.options().isEmpty()) {
+            putDistinct("dns_opt", dns.options());
             warn.accept("docker stack rejects the key `dns_opt`");
         }
     }

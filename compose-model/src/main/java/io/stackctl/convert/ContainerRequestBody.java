@@ -1,6 +1,6 @@
 package io.stackctl.convert;
 
-import io.stackctl.compose.Reading;
+import io.stackctl.compose.ComposeDialect;
 import io.stackctl.compose.model.Security;
 import io.stackctl.compose.model.Service;
 import io.stackctl.spec.ContainerSpec;
@@ -15,7 +15,11 @@ final class ContainerRequestBody {
 
     /** @param configNames maps a config's key in the file to its name in the cluster */
     static void adjust(
-            ObjectNode body, ContainerSpec spec, Service declared, UnaryOperator<String> configNames, Reading reading) {
+            ObjectNode body,
+            ContainerSpec spec,
+            Service declared,
+            UnaryOperator<String> configNames,
+            ComposeDialect dialect) {
         body.remove(List.of("Privileged", "SecurityOpt"));
         JsonFields.keepIf(body, "Isolation", spec.privileges().isolation().isPresent());
         JsonFields.keepIf(
@@ -24,13 +28,13 @@ final class ContainerRequestBody {
             check.removeIf(value -> value.isNumber() && value.longValue() == 0);
         }
         ObjectNode dns = body.withObjectProperty("DNSConfig");
-        JsonFields.texts(dns, "Nameservers", spec.naming().servers());
-        if (reading == Reading.DOCKER_STACK) {
+        JsonFields.texts(dns, "Nameservers", spec.dns().servers());
+        if (dialect == ComposeDialect.DOCKER_STACK) {
             dns.remove("Options");
             body.remove(List.of("Groups", "OomScoreAdj"));
         }
         JsonFields.keepIf(body, "DNSConfig", !dns.isEmpty());
-        mounts(body, declared, reading);
+        mounts(body, declared, dialect);
         body.putObject("Privileges");
         declared.security()
                 .credentialSpec()
@@ -39,9 +43,9 @@ final class ContainerRequestBody {
 
     /**
      * Adjusts {@code Mounts}. The mounts from {@code volumes} come first. The rest come from the service's {@code
-     * tmpfs} key, and are removed for {@link Reading#DOCKER_STACK} because {@code docker stack} does not send them.
+     * tmpfs} key, and are removed for {@link ComposeDialect#DOCKER_STACK} because {@code docker stack} does not send them.
      */
-    private static void mounts(ObjectNode body, Service declared, Reading reading) {
+    private static void mounts(ObjectNode body, Service declared, ComposeDialect dialect) {
         ArrayNode mounts = body.withArrayProperty("Mounts");
         for (int i = mounts.size() - 1; i >= 0; i--) {
             ObjectNode mount = (ObjectNode) mounts.get(i);
@@ -51,13 +55,13 @@ final class ContainerRequestBody {
                         .options()
                         .consistency()
                         .ifPresent(consistency -> mount.put("Consistency", consistency));
-            } else if (reading == Reading.DOCKER_STACK) {
+            } else if (dialect == ComposeDialect.DOCKER_STACK) {
                 mounts.remove(i);
             }
-            if (reading == Reading.DOCKER_STACK && mount.path("TmpfsOptions") instanceof ObjectNode options) {
+            if (dialect == ComposeDialect.DOCKER_STACK && mount.path("TmpfsOptions") instanceof ObjectNode options) {
                 options.remove("Mode");
             }
-            if (reading == Reading.DOCKER_STACK && mount.path("BindOptions") instanceof ObjectNode options) {
+            if (dialect == ComposeDialect.DOCKER_STACK && mount.path("BindOptions") instanceof ObjectNode options) {
                 options.remove("CreateMountpoint");
                 JsonFields.keepIf(mount, "BindOptions", !options.isEmpty());
             }

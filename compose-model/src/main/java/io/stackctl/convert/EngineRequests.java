@@ -1,6 +1,6 @@
 package io.stackctl.convert;
 
-import io.stackctl.compose.Reading;
+import io.stackctl.compose.ComposeDialect;
 import io.stackctl.compose.model.ComposeFile;
 import io.stackctl.compose.model.FileObject;
 import io.stackctl.spec.ConfigSpec;
@@ -31,22 +31,22 @@ public final class EngineRequests {
     private final ComposeFile file;
     private final ArrayNode requests = JsonNodeFactory.instance.arrayNode();
 
-    private final Reading reading;
+    private final ComposeDialect dialect;
 
-    private EngineRequests(StackScope scope, ComposeFile file, Reading reading) {
-        this.reading = reading;
+    private EngineRequests(StackScope scope, ComposeFile file, ComposeDialect dialect) {
+        this.dialect = dialect;
         this.scope = scope;
         this.file = file;
     }
 
     /**
      * Returns the requests as a JSON array of {@code path} and {@code body}, ending with a line break. {@code file} is
-     * the file that the stack was converted from. With {@link Reading#STACKCTL}, the requests also include settings
+     * the file that the stack was converted from. With {@link ComposeDialect#STACKCTL}, the requests also include settings
      * that {@code docker stack} drops, if the API has fields for them.
      */
-    public static String print(StackConverter.Converted converted, ComposeFile file, Reading reading) {
+    public static String print(StackConverter.Converted converted, ComposeFile file, ComposeDialect dialect) {
         StackSpec stack = converted.stack().orElseThrow();
-        EngineRequests requests = new EngineRequests(new StackScope(stack.name()), file, reading);
+        EngineRequests requests = new EngineRequests(new StackScope(stack.name()), file, dialect);
         requests.add(stack, converted.secrets(), converted.configs());
         return JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsString(requests.requests) + "\n";
     }
@@ -65,7 +65,7 @@ public final class EngineRequests {
                                 Optional.ofNullable(services.get(service.name()))
                                         .orElseThrow(),
                                 this::configName,
-                                reading)));
+                                dialect)));
     }
 
     private String configName(String key) {

@@ -1,6 +1,6 @@
 package io.stackctl.convert;
 
-import io.stackctl.compose.Reading;
+import io.stackctl.compose.ComposeDialect;
 import io.stackctl.compose.model.ComposeFile;
 import io.stackctl.compose.model.Located;
 import io.stackctl.compose.model.Mount;
@@ -21,13 +21,13 @@ import java.util.TreeMap;
 final class MountConverter {
     private final StackScope scope;
     private final ComposeFile file;
-    private final Reading reading;
+    private final ComposeDialect dialect;
     private final Diagnostics.Collector diagnostics;
 
-    MountConverter(StackScope scope, ComposeFile file, Reading reading, Diagnostics.Collector diagnostics) {
+    MountConverter(StackScope scope, ComposeFile file, ComposeDialect dialect, Diagnostics.Collector diagnostics) {
         this.scope = scope;
         this.file = file;
-        this.reading = reading;
+        this.dialect = dialect;
         this.diagnostics = diagnostics;
     }
 
@@ -36,7 +36,7 @@ final class MountConverter {
         service.mounts().forEach(mount -> mounts.add(convert(mount)));
         for (MountSpec.Tmpfs entry : tmpfsEntries(service)) {
             if (mounts.stream().noneMatch(other -> other.target().equals(entry.target()))) {
-                mounts.add(reading == Reading.DOCKER_STACK ? entry.withOptions(List.of()) : entry);
+                mounts.add(dialect == ComposeDialect.DOCKER_STACK ? entry.withOptions(List.of()) : entry);
             }
         }
         return mounts;

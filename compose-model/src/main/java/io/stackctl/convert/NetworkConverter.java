@@ -1,6 +1,6 @@
 package io.stackctl.convert;
 
-import io.stackctl.compose.Reading;
+import io.stackctl.compose.ComposeDialect;
 import io.stackctl.compose.model.Attachment;
 import io.stackctl.compose.model.ComposeFile;
 import io.stackctl.compose.model.Located;
@@ -30,11 +30,11 @@ final class NetworkConverter {
 
     private final StackScope scope;
     private final ComposeFile file;
-    private final Reading reading;
+    private final ComposeDialect dialect;
     private final Set<String> used = new TreeSet<>();
 
-    NetworkConverter(StackScope scope, ComposeFile file, Reading reading) {
-        this.reading = reading;
+    NetworkConverter(StackScope scope, ComposeFile file, ComposeDialect dialect) {
+        this.dialect = dialect;
         this.scope = scope;
         this.file = file;
         file.services().values().forEach(service -> {
@@ -107,11 +107,11 @@ final class NetworkConverter {
     }
 
     /**
-     * Returns the {@code network_mode} that replaces the stack's networks. Empty for {@link Reading#DOCKER_STACK}, because
+     * Returns the {@code network_mode} that replaces the stack's networks. Empty for {@link ComposeDialect#DOCKER_STACK}, because
      * {@code docker stack} ignores this key.
      */
     private Optional<String> mode(Service service) {
-        return reading != Reading.DOCKER_STACK ? service.access().networkMode() : Optional.empty();
+        return dialect != ComposeDialect.DOCKER_STACK ? service.access().networkMode() : Optional.empty();
     }
 
     private String name(String key) {

@@ -44,7 +44,7 @@ public final class RequestOmissions {
         used.put("depends_on", spec.dependencies().isPresent());
         used.put("device_cgroup_rules", !access.deviceRules().isEmpty());
         used.put("devices", !access.devices().isEmpty());
-        used.put("domainname", container.naming().domain().isPresent());
+        used.put("domainname", container.dns().domain().isPresent());
         used.put(
                 "ipv4_address",
                 spec.networks().stream().anyMatch(network -> network.address().isPresent()));
@@ -56,13 +56,13 @@ public final class RequestOmissions {
         used.put("pull_policy", container.pull() != ContainerSpec.PullPolicy.MISSING);
         used.put("security_opt", !container.privileges().securityOptions().isEmpty());
         used.put("shm_size", access.sharedMemoryBytes() != 0);
-        used.put("x-drain", !spec.pace().drain().equals(Defaults.DRAIN));
-        used.put("x-lease", spec.pace().lease().isPresent());
+        used.put("x-drain", !spec.timings().drain().equals(Defaults.DRAIN));
+        used.put("x-lease", spec.timings().lease().isPresent());
         used.put(
                 "x-park",
                 spec.ports().stream().anyMatch(port -> port.parkTimeout().isPresent()));
         used.put("x-pre-deploy", !spec.preDeploy().isEmpty());
-        used.put("x-progress-deadline", !spec.pace().progressDeadline().equals(Defaults.PROGRESS_DEADLINE));
+        used.put("x-progress-deadline", !spec.timings().progressDeadline().equals(Defaults.PROGRESS_DEADLINE));
         used.put("x-publish", spec.ports().stream().anyMatch(port -> port.proxyProtocol()));
         used.put("x-schedule", spec.schedule().isPresent());
         return used.entrySet().stream()

@@ -1,7 +1,7 @@
 package io.stackctl.convert;
 
+import io.stackctl.compose.ComposeDialect;
 import io.stackctl.compose.LegacyRestart;
-import io.stackctl.compose.Reading;
 import io.stackctl.compose.RestartConditions;
 import io.stackctl.compose.model.Deploy;
 import io.stackctl.compose.model.Located;
@@ -23,8 +23,8 @@ final class RolloutConverter {
     }
 
     /** Unlike in Docker, the order defaults to that of updates, so that a rollback is as available as an update. */
-    static Rollout rollback(Deploy deploy, Reading reading) {
-        Rollout defaults = reading == Reading.DOCKER_STACK
+    static Rollout rollback(Deploy deploy, ComposeDialect dialect) {
+        Rollout defaults = dialect == ComposeDialect.DOCKER_STACK
                 ? Defaults.ROLLOUT
                 : defaultsWith(update(deploy).order());
         return deploy.rollback().map(declared -> rollout(declared, defaults)).orElse(defaults);

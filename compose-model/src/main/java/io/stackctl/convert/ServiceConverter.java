@@ -1,10 +1,10 @@
 package io.stackctl.convert;
 
 import io.stackctl.compose.BackupExtension;
+import io.stackctl.compose.ComposeDialect;
 import io.stackctl.compose.Cpus;
 import io.stackctl.compose.GoDurations;
 import io.stackctl.compose.PlatformName;
-import io.stackctl.compose.Reading;
 import io.stackctl.compose.StandbyExtension;
 import io.stackctl.compose.model.Access;
 import io.stackctl.compose.model.ComposeFile;
@@ -18,7 +18,6 @@ import io.stackctl.spec.Defaults;
 import io.stackctl.spec.EndpointMode;
 import io.stackctl.spec.Lease;
 import io.stackctl.spec.Mode;
-import io.stackctl.spec.Pace;
 import io.stackctl.spec.Placement;
 import io.stackctl.spec.PortSpec;
 import io.stackctl.spec.Resources;
@@ -27,6 +26,7 @@ import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.ServiceSpec.Dependencies;
 import io.stackctl.spec.ServiceSpec.Dependencies.Condition;
 import io.stackctl.spec.SubmittedForm;
+import io.stackctl.spec.TaskTimings;
 import io.stackctl.spec.backup.BackupPolicy;
 import java.time.Duration;
 import java.util.List;
@@ -41,21 +41,21 @@ final class ServiceConverter {
     private final ComposeFile file;
     private final NetworkConverter networks;
     private final ContainerConverter containers;
-    private final Reading reading;
+    private final ComposeDialect dialect;
     private final Map<String, Map<String, String>> mountLabels;
 
     ServiceConverter(
             StackScope scope,
             ComposeFile file,
             NetworkConverter networks,
-            Reading reading,
+            ComposeDialect dialect,
             Diagnostics.Collector diagnostics) {
-        this.reading = reading;
+        this.dialect = dialect;
         this.scope = scope;
         this.file = file;
         this.mountLabels = BackupExtension.mountLabels(file);
         this.networks = networks;
-        this.containers = new ContainerConverter(scope, file, reading, diagnostics);
+        this.containers = new ContainerConverter(scope, file, dialect, diagnostics);
     }
 
     ServiceSpec convert(Service service) {
@@ -68,32 +68,33 @@ final class ServiceConverter {
                 new Resources(limit(deploy.limits()), reservation(deploy.reservations())),
                 RolloutConverter.restart(
                         service,
-                        reading != Reading.DOCKER_STACK && service.schedule().isPresent()),
+                        dialect != ComposeDialect.DOCKER_STACK
+                                && service.schedule().isPresent()),
                 RolloutConverter.update(deploy),
-                RolloutConverter.rollback(deploy, reading),
+                RolloutConverter.rollback(deploy, dialect),
                 placement(deploy.placement(), service.access()),
                 networks.attachments(service),
                 ports(service),
                 EnumKeywords.constant(List.of(EndpointMode.values()), deploy.endpointMode(), Defaults.ENDPOINT_MODE),
-                pace(service.pace()),
+                timings(service.timings()),
                 dependencies(service),
                 0,
                 service.preDeploy(),
-                reading == Reading.DOCKER_STACK
+                dialect == ComposeDialect.DOCKER_STACK
                         ? Optional.empty()
                         : service.schedule().flatMap(ServiceConverter::schedule),
                 SubmittedForm.NONE,
                 List.of());
         // The CLI decides later which of a project's bind mounts stay host directories.
-        return reading == Reading.STACKCTL ? HostDirectories.declare(spec) : spec;
+        return dialect == ComposeDialect.STACKCTL ? HostDirectories.declare(spec) : spec;
     }
 
     /**
-     * Converts {@code depends_on}. Empty for {@link Reading#DOCKER_STACK}, because {@code docker stack} starts all services at
+     * Converts {@code depends_on}. Empty for {@link ComposeDialect#DOCKER_STACK}, because {@code docker stack} starts all services at
      * once.
      */
     private Optional<Dependencies> dependencies(Service service) {
-        if (reading == Reading.DOCKER_STACK || service.dependsOn().isEmpty()) {
+        if (dialect == ComposeDialect.DOCKER_STACK || service.dependsOn().isEmpty()) {
             return Optional.empty();
         }
         SortedMap<String, Condition> conditions = new TreeMap<>();
@@ -104,7 +105,7 @@ final class ServiceConverter {
 
     /** With {@code network_mode}, no ports are published: on the host network the container binds them itself. */
     private List<PortSpec> ports(Service service) {
-        boolean hasNetworkMode = reading != Reading.DOCKER_STACK
+        boolean hasNetworkMode = dialect != ComposeDialect.DOCKER_STACK
                 && service.access().networkMode().isPresent();
         return hasNetworkMode ? List.of() : PortConverter.convert(service.ports());
     }
@@ -112,7 +113,7 @@ final class ServiceConverter {
     private SortedMap<String, String> labels(Service service) {
         SortedMap<String, String> labels = scope.labels(service.deploy().labels());
         service.image().ifPresent(image -> labels.putIfAbsent(StackScope.IMAGE_LABEL, image.value()));
-        if (reading != Reading.DOCKER_STACK) {
+        if (dialect != ComposeDialect.DOCKER_STACK) {
             addBackups(service, labels);
             labels.putAll(StandbyExtension.labels(file, service));
         }
@@ -183,7 +184,7 @@ final class ServiceConverter {
                 List.of());
     }
 
-    /** An invalid constraint, which only {@link Reading#DOCKER_STACK} allows, becomes a constraint that no node satisfies. */
+    /** An invalid constraint, which only {@link ComposeDialect#DOCKER_STACK} allows, becomes a constraint that no node satisfies. */
     private static Constraint constraint(String text) {
         return switch (Constraint.parse(text)) {
             case Constraint.Parsed.Valid(var constraint) -> constraint;
@@ -191,11 +192,11 @@ final class ServiceConverter {
         };
     }
 
-    private static Pace pace(Service.Pace pace) {
-        return new Pace(
-                duration(pace.drain(), Defaults.DRAIN),
-                duration(pace.progressDeadline(), Defaults.PROGRESS_DEADLINE),
-                lease(pace.lease()));
+    private static TaskTimings timings(Service.Timings timings) {
+        return new TaskTimings(
+                duration(timings.drain(), Defaults.DRAIN),
+                duration(timings.progressDeadline(), Defaults.PROGRESS_DEADLINE),
+                lease(timings.lease()));
     }
 
     /** Converts the schedule without validating it, because the loader has already rejected invalid schedules. */
@@ -207,7 +208,7 @@ final class ServiceConverter {
                 declared.keep().map(keep -> Integer.parseInt(keep.value())).orElse(Schedule.DEFAULT_KEEP)));
     }
 
-    /** A lease that is too short has already been rejected, except under {@link Reading#DOCKER_STACK}, where it is ignored. */
+    /** A lease that is too short has already been rejected, except under {@link ComposeDialect#DOCKER_STACK}, where it is ignored. */
     private static Optional<Lease> lease(Optional<Located<String>> declared) {
         return declared.map(Located::value)
                 .flatMap(GoDurations::parse)

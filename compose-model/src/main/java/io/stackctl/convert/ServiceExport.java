@@ -124,15 +124,15 @@ final class ServiceExport {
     }
 
     private void extensions() {
-        if (!spec.pace().drain().equals(Defaults.DRAIN)) {
-            body.put("x-drain", GoDurations.print(spec.pace().drain()));
+        if (!spec.timings().drain().equals(Defaults.DRAIN)) {
+            body.put("x-drain", GoDurations.print(spec.timings().drain()));
         }
-        if (!spec.pace().progressDeadline().equals(Defaults.PROGRESS_DEADLINE)) {
-            body.put("x-progress-deadline", GoDurations.print(spec.pace().progressDeadline()));
+        if (!spec.timings().progressDeadline().equals(Defaults.PROGRESS_DEADLINE)) {
+            body.put("x-progress-deadline", GoDurations.print(spec.timings().progressDeadline()));
         }
         // A job cannot have x-lease. Its lease comes from a standby's label, which is exported.
         if (!spec.mode().job()) {
-            spec.pace().lease().ifPresent(lease -> body.put("x-lease", GoDurations.print(lease.time())));
+            spec.timings().lease().ifPresent(lease -> body.put("x-lease", GoDurations.print(lease.time())));
         }
         JsonFields.texts(body, "x-pre-deploy", spec.preDeploy());
         spec.schedule()

@@ -2,8 +2,8 @@ package io.stackctl.convert;
 
 import io.stackctl.cluster.Network;
 import io.stackctl.cluster.NetworkId;
+import io.stackctl.compose.ComposeDialect;
 import io.stackctl.compose.LegacyRestart;
-import io.stackctl.compose.Reading;
 import io.stackctl.compose.RestartConditions;
 import io.stackctl.compose.model.Deploy;
 import io.stackctl.compose.model.Located;
@@ -69,16 +69,16 @@ final class ServiceRequest {
     }
 
     /** @param configNames maps a config's key in the file to its name in the cluster */
-    static ObjectNode of(ServiceSpec spec, Service service, UnaryOperator<String> configNames, Reading reading) {
+    static ObjectNode of(ServiceSpec spec, Service service, UnaryOperator<String> configNames, ComposeDialect dialect) {
         String json = Json.compact(SpecDetails.json(spec, PLACEHOLDERS, DefaultValues.SHOWN));
         ObjectNode body = (ObjectNode) JsonMapper.shared().readTree(json);
         ObjectNode container = body.withObject("/TaskTemplate/ContainerSpec");
-        ContainerRequestBody.adjust(container, spec.container(), service, configNames, reading);
-        new ServiceRequest(spec, service).adjust(body, reading);
+        ContainerRequestBody.adjust(container, spec.container(), service, configNames, dialect);
+        new ServiceRequest(spec, service).adjust(body, dialect);
         return body;
     }
 
-    private void adjust(ObjectNode body, Reading reading) {
+    private void adjust(ObjectNode body, ComposeDialect dialect) {
         ObjectNode task = body.withObjectProperty("TaskTemplate");
         task.remove(List.of("Runtime", "RestartPolicy"));
         resources(task.withObjectProperty("Resources"));
@@ -89,8 +89,8 @@ final class ServiceRequest {
                 placement,
                 "Constraints",
                 deploy.placement().constraints().stream().map(Located::value).toList());
-        JsonFields.keepIf(placement, "Platforms", reading != Reading.DOCKER_STACK);
-        if (reading != Reading.DOCKER_STACK) {
+        JsonFields.keepIf(placement, "Platforms", dialect != ComposeDialect.DOCKER_STACK);
+        if (dialect != ComposeDialect.DOCKER_STACK) {
             deploy.restartPolicy()
                     .flatMap(Deploy.RestartPolicy::condition)
                     .map(RestartConditions::canonical)
@@ -103,7 +103,7 @@ final class ServiceRequest {
         body.remove(List.of("UpdateConfig", "RollbackConfig", "EndpointSpec"));
         deploy.update().ifPresent(update -> body.set("UpdateConfig", rollout(spec.update(), update)));
         deploy.rollback().ifPresent(rollback -> body.set("RollbackConfig", rollout(spec.rollback(), rollback)));
-        if (reading != Reading.DOCKER_STACK && spec.rollback().order() != Defaults.ROLLOUT.order()) {
+        if (dialect != ComposeDialect.DOCKER_STACK && spec.rollback().order() != Defaults.ROLLOUT.order()) {
             // The Engine API does not derive the rollback order from the update order.
             body.withObjectProperty("RollbackConfig")
                     .put("Parallelism", spec.rollback().parallelism())

@@ -1,7 +1,7 @@
 package io.stackctl.convert;
 
+import io.stackctl.compose.ComposeDialect;
 import io.stackctl.compose.Files;
-import io.stackctl.compose.Reading;
 import io.stackctl.compose.model.ComposeFile;
 import io.stackctl.compose.model.FileObject;
 import io.stackctl.compose.model.Located;
@@ -25,11 +25,11 @@ public final class StackConverter {
     private final StackScope scope;
     private final ComposeFile file;
     private final Files files;
-    private final Reading reading;
+    private final ComposeDialect dialect;
     private final Diagnostics.Collector diagnostics = new Diagnostics.Collector();
 
-    private StackConverter(String stack, ComposeFile file, Files files, Reading reading) {
-        this.reading = reading;
+    private StackConverter(String stack, ComposeFile file, Files files, ComposeDialect dialect) {
+        this.dialect = dialect;
         this.scope = new StackScope(stack);
         this.file = file;
         this.files = files;
@@ -54,17 +54,17 @@ public final class StackConverter {
      *
      * @param stack the stack name, which must form a valid name with each key
      * @param files used to read the contents of secrets and configs
-     * @param reading the rules that the file was loaded with; Docker's rules can yield a spec that clusters reject
+     * @param dialect the rules that the file was loaded with; Docker's rules can yield a spec that clusters reject
      */
-    public static Converted convert(String stack, ComposeFile file, Files files, Reading reading) {
-        return new StackConverter(stack, file, files, reading).convert();
+    public static Converted convert(String stack, ComposeFile file, Files files, ComposeDialect dialect) {
+        return new StackConverter(stack, file, files, dialect).convert();
     }
 
     private Converted convert() {
-        NetworkConverter networks = new NetworkConverter(scope, file, reading);
+        NetworkConverter networks = new NetworkConverter(scope, file, dialect);
         file.name().filter(name -> !name.value().equals(scope.stack())).ifPresent(this::warnNameMismatch);
         ObjectNames names = new ObjectNames(scope, diagnostics);
-        if (reading != Reading.DOCKER_STACK && (file.services().isEmpty() || names.checkStack())) {
+        if (dialect != ComposeDialect.DOCKER_STACK && (file.services().isEmpty() || names.checkStack())) {
             file.services().values().forEach(names::checkService);
             file.networks().values().forEach(names::checkNetwork);
             file.deployedSecrets().values().forEach(names::checkFileObject);
@@ -84,7 +84,7 @@ public final class StackConverter {
                 networks.external(),
                 external(file.deployedSecrets()),
                 external(file.configs()));
-        if (reading != Reading.DOCKER_STACK) {
+        if (dialect != ComposeDialect.DOCKER_STACK) {
             stack = StandbyLeases.apply(stack);
             StandbyCheck.check(stack, file, diagnostics);
             LimitCheck.check(stack, file, diagnostics);
@@ -105,7 +105,7 @@ public final class StackConverter {
     }
 
     private List<ServiceSpec> services(NetworkConverter networks) {
-        ServiceConverter converter = new ServiceConverter(scope, file, networks, reading, diagnostics);
+        ServiceConverter converter = new ServiceConverter(scope, file, networks, dialect, diagnostics);
         return file.services().values().stream()
                 .sorted(Comparator.comparing(Service::name))
                 .map(converter::convert)

@@ -35,8 +35,8 @@ class BackupExtensionTest {
 
     @ParameterizedTest
     @EnumSource(names = {"STACKCTL", "PROJECT"})
-    void policiesBecomeServiceLabels(Reading reading) {
-        var services = services(reading, FILE);
+    void policiesBecomeServiceLabels(ComposeDialect dialect) {
+        var services = services(dialect, FILE);
 
         assertThat(services.getFirst().labels())
                 .containsEntry(
@@ -46,26 +46,26 @@ class BackupExtensionTest {
                 .containsEntry(BackupPolicy.VOLUME_LABEL + "outside", HOURLY)
                 .containsEntry(BackupPolicy.VOLUME_LABEL + "all-logs", "off");
         assertThat(services.getLast().labels()).containsEntry(DATA, HOURLY).doesNotContainKey(BackupPolicy.DUMP_LABEL);
-        assertThat(services(reading, FILE.replace("x-backup", "x-other"))
+        assertThat(services(dialect, FILE.replace("x-backup", "x-other"))
                         .getFirst()
                         .container())
                 .isEqualTo(services.getFirst().container());
         assertThat(services(
-                        reading,
+                        dialect,
                         ConfigPrinter.printReplaced(
-                                load(reading, FILE).file().orElseThrow().tree())))
+                                load(dialect, FILE).file().orElseThrow().tree())))
                 .isEqualTo(services);
     }
 
     @ParameterizedTest
     @EnumSource(names = {"STACKCTL", "PROJECT"})
-    void aLaterFileReplacesAWholePolicy(Reading reading) {
+    void aLaterFileReplacesAWholePolicy(ComposeDialect dialect) {
         var override = """
                 services: {db: {x-backup: {schedule: "@weekly", keep: {last: 1}, command: a | b}}}
                 volumes: {data: {x-backup: false}, logs: {external: true}}
                 """;
 
-        assertThat(services(reading, FILE, override).getFirst().labels())
+        assertThat(services(dialect, FILE, override).getFirst().labels())
                 .containsEntry(BackupPolicy.DUMP_LABEL, "schedule=@weekly; keep-last=1; command=a | b")
                 .containsEntry(DATA, "off")
                 .containsEntry(BackupPolicy.VOLUME_LABEL + "all-logs", "off");
@@ -73,13 +73,13 @@ class BackupExtensionTest {
 
     @Test
     void anExportedPolicyDoesNotDependOnTheNameOfTheStack() {
-        var services = services(Reading.STACKCTL, FILE);
+        var services = services(ComposeDialect.STACKCTL, FILE);
         var exported = StackExport.of(new StackSpec(
                         "demo", services, List.of(), List.of(), List.of(), List.of(), List.of(), List.of()))
                 .file();
 
         assertThat(exported).doesNotContain(BackupPolicy.VOLUME_LABEL);
-        assertThat(services(Reading.STACKCTL, exported)).isEqualTo(services);
+        assertThat(services(ComposeDialect.STACKCTL, exported)).isEqualTo(services);
     }
 
     @Test
@@ -93,7 +93,7 @@ class BackupExtensionTest {
                   - {type: bind, source: /srv/tmp, target: /tmp, x-backup: false}
               reader: {image: app, volumes: ["/srv/db:/in:ro"]}
             """;
-        var services = services(Reading.STACKCTL, file);
+        var services = services(ComposeDialect.STACKCTL, file);
 
         assertThat(services.getFirst().labels())
                 .containsEntry(BackupPolicy.MOUNT_LABEL + "/db", "schedule=@daily; keep-last=1")
@@ -103,7 +103,8 @@ class BackupExtensionTest {
                 .containsExactly(
                         new DataDirectory("demo_path.srv.db", "/srv/db", false),
                         new DataDirectory("demo_path.srv.db", "/srv/db", true));
-        assertThat(services(Reading.PROJECT, file).getFirst().labels()).containsKey(BackupPolicy.MOUNT_LABEL + "/db");
+        assertThat(services(ComposeDialect.PROJECT, file).getFirst().labels())
+                .containsKey(BackupPolicy.MOUNT_LABEL + "/db");
         Map.of(
                         file.replace("@daily", "often"),
                         "invalid `schedule`",
@@ -113,14 +114,15 @@ class BackupExtensionTest {
                         "cannot be backed up",
                         file.replace("bind, source: /srv/db", "volume"),
                         "only a bind mount")
-                .forEach((invalid, message) -> assertThat(
-                                load(Reading.STACKCTL, invalid).diagnostics().all())
+                .forEach((invalid, message) -> assertThat(load(ComposeDialect.STACKCTL, invalid)
+                                .diagnostics()
+                                .all())
                         .anyMatch(found -> found.message().contains(message)));
     }
 
     @Test
     void dockerIgnoresEvenAnInvalidPolicy() {
-        assertThat(services(Reading.DOCKER_STACK, FILE.replace("schedule", "when"))
+        assertThat(services(ComposeDialect.DOCKER_STACK, FILE.replace("schedule", "when"))
                         .getFirst()
                         .labels()
                         .keySet())
@@ -148,7 +150,7 @@ class BackupExtensionTest {
             outside:/outside    | /outside                        | 10 | has no effect
             """)
     void aProblemIsReportedAtItsLine(String valid, String invalid, int line, String message) {
-        assertThat(load(Reading.STACKCTL, FILE.replace(valid, invalid))
+        assertThat(load(ComposeDialect.STACKCTL, FILE.replace(valid, invalid))
                         .diagnostics()
                         .all())
                 .anySatisfy(found -> {
@@ -157,19 +159,19 @@ class BackupExtensionTest {
                 });
     }
 
-    private static ComposeLoader.Loaded load(Reading reading, String... texts) {
+    private static ComposeLoader.Loaded load(ComposeDialect dialect, String... texts) {
         var files = new TreeMap<String, String>();
         for (var text : texts) {
             files.put(files.size() + ".yaml", text);
         }
         return ComposeLoader.load(
-                List.copyOf(files.keySet()), Environment.of(Map.of()), MemoryFiles.of(files), reading);
+                List.copyOf(files.keySet()), Environment.of(Map.of()), MemoryFiles.of(files), dialect);
     }
 
-    private static List<ServiceSpec> services(Reading reading, String... texts) {
-        var loaded = load(reading, texts);
+    private static List<ServiceSpec> services(ComposeDialect dialect, String... texts) {
+        var loaded = load(dialect, texts);
         assertThat(loaded.file()).as("%s", loaded.diagnostics().all()).isPresent();
-        return StackConverter.convert("demo", loaded.file().orElseThrow(), MemoryFiles.of(Map.of()), reading)
+        return StackConverter.convert("demo", loaded.file().orElseThrow(), MemoryFiles.of(Map.of()), dialect)
                 .stack()
                 .orElseThrow()
                 .services();

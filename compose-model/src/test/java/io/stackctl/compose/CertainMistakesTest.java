@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A file whose result is certainly not what its author meant is refused, and the correct files that resemble it are not. */
 class CertainMistakesTest {
     private static final Environment VARIABLES = Environment.of(Map.of("SET", "127.0.0.1", "EMPTY", ""));
-    private static final List<Reading> READINGS = List.of(Reading.STACKCTL, Reading.PROJECT);
+    private static final List<ComposeDialect> READINGS = List.of(ComposeDialect.STACKCTL, ComposeDialect.PROJECT);
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
@@ -48,8 +48,8 @@ class CertainMistakesTest {
             x-standby: {failover: auto}                              | IGNORED_EXTENSION
             """)
     void aMistakeIsRefusedAtItsPlaceWithARemedy(String line, Code code) {
-        for (Reading reading : READINGS) {
-            assertRefused(load(web(line), reading), code, 4);
+        for (ComposeDialect dialect : READINGS) {
+            assertRefused(load(web(line), dialect), code, 4);
         }
     }
 
@@ -65,9 +65,9 @@ class CertainMistakesTest {
     void whatOnlyAProjectCanDoIsRefusedInAPlainStack(String line, Code code) {
         String file = web(line) + "  vpn: {image: a, container_name: vpn}\n";
 
-        assertRefused(load(file, Reading.STACKCTL), code, 4);
-        assertThat(load(file, Reading.PROJECT).errors()).isEmpty();
-        assertThat(load(file, Reading.DOCKER_STACK).errors()).isEmpty();
+        assertRefused(load(file, ComposeDialect.STACKCTL), code, 4);
+        assertThat(load(file, ComposeDialect.PROJECT).errors()).isEmpty();
+        assertThat(load(file, ComposeDialect.DOCKER_STACK).errors()).isEmpty();
     }
 
     @ParameterizedTest
@@ -92,8 +92,8 @@ class CertainMistakesTest {
                 "init: true\n---",
             })
     void aCorrectFileThatResemblesAMistakeLoads(String line) {
-        for (Reading reading : READINGS) {
-            assertThat(load(web(line), reading).errors()).isEmpty();
+        for (ComposeDialect dialect : READINGS) {
+            assertThat(load(web(line), dialect).errors()).isEmpty();
         }
     }
 
@@ -106,7 +106,7 @@ class CertainMistakesTest {
     void aValueWithOnlyOneMeaningGetsIt(String written, String meant) {
         var files = MemoryFiles.of(Map.of("compose.yaml", web("user: '" + written + "'")));
 
-        var loaded = ComposeLoader.load(List.of("compose.yaml"), VARIABLES, files, Reading.STACKCTL);
+        var loaded = ComposeLoader.load(List.of("compose.yaml"), VARIABLES, files, ComposeDialect.STACKCTL);
 
         assertThat(loaded.diagnostics().all()).isEmpty();
         assertThat(ValueReader.of(loaded.file().orElseThrow().tree())
@@ -118,8 +118,8 @@ class CertainMistakesTest {
 
     @Test
     void aSecondDocumentIsRefused() {
-        for (Reading reading : READINGS) {
-            assertRefused(load(web("init: true") + "---\n" + web("tty: true"), reading), Code.EXTRA_DOCUMENT, 5);
+        for (ComposeDialect dialect : READINGS) {
+            assertRefused(load(web("init: true") + "---\n" + web("tty: true"), dialect), Code.EXTRA_DOCUMENT, 5);
         }
     }
 
@@ -132,7 +132,7 @@ class CertainMistakesTest {
                 "init: true\n---\nservices: {}"
             })
     void dockersRulesOnlyWarn(String line) {
-        Diagnostics found = load(web(line), Reading.DOCKER_STACK);
+        Diagnostics found = load(web(line), ComposeDialect.DOCKER_STACK);
 
         assertThat(found.errors()).isEmpty();
         assertThat(found.warnings()).isNotEmpty();
@@ -149,9 +149,9 @@ class CertainMistakesTest {
         return "services:\n  web:\n    image: a\n    " + line + "\n";
     }
 
-    private static Diagnostics load(String file, Reading reading) {
+    private static Diagnostics load(String file, ComposeDialect dialect) {
         return ComposeLoader.load(
-                        List.of("compose.yaml"), VARIABLES, MemoryFiles.of(Map.of("compose.yaml", file)), reading)
+                        List.of("compose.yaml"), VARIABLES, MemoryFiles.of(Map.of("compose.yaml", file)), dialect)
                 .diagnostics();
     }
 }

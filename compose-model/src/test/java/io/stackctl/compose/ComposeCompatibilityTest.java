@@ -48,18 +48,18 @@ class ComposeCompatibilityTest {
     }
 
     private Result read(String yaml) {
-        return read(yaml, Reading.STACKCTL);
+        return read(yaml, ComposeDialect.STACKCTL);
     }
 
-    private Result read(String yaml, Reading reading) {
+    private Result read(String yaml, ComposeDialect dialect) {
         files.put("compose.yaml", yaml);
         var names = List.of("compose.yaml");
         var disk = MemoryFiles.of(files);
         var variables = EnvironmentFiles.read(names, List.of(), Environment.of(shell), disk);
         assertThat(variables.diagnostics().errors()).isEmpty();
-        var loaded = ComposeLoader.load(names, variables.environment(), disk, reading);
+        var loaded = ComposeLoader.load(names, variables.environment(), disk, dialect);
         return loaded.file()
-                .map(file -> StackConverter.convert("demo", file, disk, reading))
+                .map(file -> StackConverter.convert("demo", file, disk, dialect))
                 .map(converted ->
                         new Result(converted.stack(), loaded.diagnostics().and(converted.diagnostics())))
                 .orElse(new Result(Optional.empty(), loaded.diagnostics()));
@@ -130,7 +130,7 @@ class ComposeCompatibilityTest {
                         "5: docker compose reads a different value for `D`: it removes the quotes",
                         "6: docker compose reads a different value for `E`: it ends the name at `:`",
                         "8: the quotes become part of the value of `G`");
-        assertThat(read(web("env_file: app.env"), Reading.DOCKER_STACK).warnings())
+        assertThat(read(web("env_file: app.env"), ComposeDialect.DOCKER_STACK).warnings())
                 .isEmpty();
         assertThat(read(web("env_file: [{path: app.env, format: raw}]")).warnings())
                 .isEmpty();
@@ -206,7 +206,8 @@ class ComposeCompatibilityTest {
                         .limit()
                         .memoryBytes())
                 .isEqualTo(64 << 20);
-        assertThat(read(version + web("init: true"), Reading.DOCKER_STACK).stack())
+        assertThat(read(version + web("init: true"), ComposeDialect.DOCKER_STACK)
+                        .stack())
                 .isEmpty();
     }
 

@@ -82,7 +82,7 @@ class CompositionTest {
 
     @Test
     void aServiceThatIsNotThereIsReportedWithTheNameThatWasMeant() {
-        ComposeLoader.Shown loaded = load(Map.of("compose.yaml", """
+        ComposeLoader.MergedFiles loaded = load(Map.of("compose.yaml", """
                 services:
                   base: {image: a}
                   web: {image: b, extends: {service: bsae}}
@@ -147,18 +147,18 @@ class CompositionTest {
                             environment:
                               A: !reset null
                         """);
-        ComposeLoader.Shown ours = ComposeLoader.loadForDisplay(
+        ComposeLoader.MergedFiles ours = ComposeLoader.loadForDisplay(
                 List.of("compose.yaml", "over.yaml"),
                 Environment.of(Map.of()),
                 MemoryFiles.of(files),
                 true,
-                Reading.STACKCTL);
-        ComposeLoader.Shown peers = ComposeLoader.loadForDisplay(
+                ComposeDialect.STACKCTL);
+        ComposeLoader.MergedFiles peers = ComposeLoader.loadForDisplay(
                 List.of("compose.yaml", "over.yaml"),
                 Environment.of(Map.of()),
                 MemoryFiles.of(files),
                 true,
-                Reading.DOCKER_STACK);
+                ComposeDialect.DOCKER_STACK);
 
         assertThat(ConfigPrinter.print(ours.tree().orElseThrow())).isEqualTo("""
                 version: "3.13"
@@ -190,7 +190,7 @@ class CompositionTest {
     }
 
     private static String config(Map<String, String> files) {
-        ComposeLoader.Shown loaded = load(files);
+        ComposeLoader.MergedFiles loaded = load(files);
         return ConfigPrinter.print(loaded.tree().orElseThrow(() -> new AssertionError(loaded.diagnostics())));
     }
 
@@ -198,8 +198,12 @@ class CompositionTest {
         return load(files).diagnostics().errors().stream().map(Diagnostic::code).toList();
     }
 
-    private static ComposeLoader.Shown load(Map<String, String> files) {
+    private static ComposeLoader.MergedFiles load(Map<String, String> files) {
         return ComposeLoader.loadForDisplay(
-                List.of("compose.yaml"), Environment.of(Map.of()), MemoryFiles.of(files), true, Reading.STACKCTL);
+                List.of("compose.yaml"),
+                Environment.of(Map.of()),
+                MemoryFiles.of(files),
+                true,
+                ComposeDialect.STACKCTL);
     }
 }

@@ -141,8 +141,8 @@ class ConfigRoundTripTest {
 
     private static String config(String text) {
         Files files = MemoryFiles.of(Map.of("compose.yaml", text));
-        ComposeLoader.Shown loaded = ComposeLoader.loadForDisplay(
-                List.of("compose.yaml"), Environment.of(Map.of("TOKEN", "t")), files, true, Reading.STACKCTL);
+        ComposeLoader.MergedFiles loaded = ComposeLoader.loadForDisplay(
+                List.of("compose.yaml"), Environment.of(Map.of("TOKEN", "t")), files, true, ComposeDialect.STACKCTL);
         return ConfigPrinter.printReplaced(loaded.tree().orElseThrow(() -> new AssertionError(loaded.diagnostics())));
     }
 }

@@ -29,17 +29,17 @@ class DependenciesTest {
 
     @Test
     void bothFormsReachTheSpec() {
-        assertThat(dependencies(BOTH_FORMS, Reading.STACKCTL, "web"))
+        assertThat(dependencies(BOTH_FORMS, ComposeDialect.STACKCTL, "web"))
                 .contains(new Dependencies(new TreeMap<>(Map.of(
                         "db", Condition.HEALTHY, "migration", Condition.COMPLETED, "queue", Condition.STARTED))));
-        assertThat(dependencies(BOTH_FORMS, Reading.STACKCTL, "worker"))
+        assertThat(dependencies(BOTH_FORMS, ComposeDialect.STACKCTL, "worker"))
                 .contains(new Dependencies(new TreeMap<>(Map.of("db", Condition.STARTED, "web", Condition.STARTED))));
-        assertThat(dependencies(BOTH_FORMS, Reading.STACKCTL, "db")).isEmpty();
+        assertThat(dependencies(BOTH_FORMS, ComposeDialect.STACKCTL, "db")).isEmpty();
     }
 
     @Test
     void onlyWhatIsNotHonoredIsReported() {
-        ComposeLoader.Loaded loaded = load(BOTH_FORMS, Reading.STACKCTL);
+        ComposeLoader.Loaded loaded = load(BOTH_FORMS, ComposeDialect.STACKCTL);
 
         assertThat(loaded.diagnostics().notes()).isEmpty();
         assertThat(loaded.diagnostics().warnings())
@@ -62,12 +62,12 @@ class DependenciesTest {
                   cache: {image: cache}
                   queue: {image: queue}
                 """;
-        ComposeLoader.Loaded loaded = load(text, Reading.PROJECT);
+        ComposeLoader.Loaded loaded = load(text, ComposeDialect.PROJECT);
 
         assertThat(loaded.diagnostics().warnings())
                 .noneMatch(warning -> warning.message().contains("restart"));
         assertThat(StackConverter.convert(
-                                "demo", loaded.file().orElseThrow(), MemoryFiles.of(Map.of()), Reading.PROJECT)
+                                "demo", loaded.file().orElseThrow(), MemoryFiles.of(Map.of()), ComposeDialect.PROJECT)
                         .stack()
                         .orElseThrow()
                         .services())
@@ -82,15 +82,16 @@ class DependenciesTest {
     void dockerStartsAllAtOnce() {
         String list = "services: {web: {image: web, depends_on: [db]}, db: {image: db}}";
 
-        assertThat(dependencies(list, Reading.DOCKER_STACK, "web")).isEmpty();
-        assertThat(load(list, Reading.DOCKER_STACK).diagnostics().warnings())
+        assertThat(dependencies(list, ComposeDialect.DOCKER_STACK, "web")).isEmpty();
+        assertThat(load(list, ComposeDialect.DOCKER_STACK).diagnostics().warnings())
                 .extracting(Diagnostic::code)
                 .containsExactly(Code.IGNORED_KEY);
     }
 
     @Test
     void aServiceThatIsNotThereIsReportedWithTheOneThatWasMeant() {
-        Diagnostic warning = load("services: {web: {image: web, depends_on: [dbs]}, db: {image: db}}", Reading.STACKCTL)
+        Diagnostic warning = load(
+                        "services: {web: {image: web, depends_on: [dbs]}, db: {image: db}}", ComposeDialect.STACKCTL)
                 .diagnostics()
                 .warnings()
                 .getFirst();
@@ -108,7 +109,7 @@ class DependenciesTest {
                           c: {image: c, depends_on: [a]}
                           d: {image: d, depends_on: [a, d]}
                           e: {image: e}
-                        """, Reading.STACKCTL).diagnostics().warnings().stream()
+                        """, ComposeDialect.STACKCTL).diagnostics().warnings().stream()
                 .map(Diagnostic::message)
                 .toList();
 
@@ -125,8 +126,8 @@ class DependenciesTest {
         Files files = MemoryFiles.of(Map.of(
                 "a.yaml", "services: {web: {image: web, depends_on: [db]}, db: {image: db}}",
                 "b.yaml", "services: {web: {depends_on: {db: {condition: service_healthy}}}}"));
-        ComposeLoader.Shown shown = ComposeLoader.loadForDisplay(
-                List.of("a.yaml", "b.yaml"), Environment.of(Map.of()), files, true, Reading.STACKCTL);
+        ComposeLoader.MergedFiles shown = ComposeLoader.loadForDisplay(
+                List.of("a.yaml", "b.yaml"), Environment.of(Map.of()), files, true, ComposeDialect.STACKCTL);
 
         assertThat(ConfigPrinter.print(shown.tree().orElseThrow())).contains("""
                     depends_on:
@@ -135,9 +136,9 @@ class DependenciesTest {
                 """);
     }
 
-    private static Optional<Dependencies> dependencies(String text, Reading reading, String service) {
-        ComposeLoader.Loaded loaded = load(text, reading);
-        return StackConverter.convert("demo", loaded.file().orElseThrow(), MemoryFiles.of(Map.of()), reading)
+    private static Optional<Dependencies> dependencies(String text, ComposeDialect dialect, String service) {
+        ComposeLoader.Loaded loaded = load(text, dialect);
+        return StackConverter.convert("demo", loaded.file().orElseThrow(), MemoryFiles.of(Map.of()), dialect)
                 .stack()
                 .orElseThrow()
                 .services()
@@ -148,11 +149,11 @@ class DependenciesTest {
                 .dependencies();
     }
 
-    private static ComposeLoader.Loaded load(String text, Reading reading) {
+    private static ComposeLoader.Loaded load(String text, ComposeDialect dialect) {
         return ComposeLoader.load(
                 List.of("compose.yaml"),
                 Environment.of(Map.of()),
                 MemoryFiles.of(Map.of("compose.yaml", text)),
-                reading);
+                dialect);
     }
 }

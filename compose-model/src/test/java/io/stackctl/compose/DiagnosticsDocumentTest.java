@@ -54,9 +54,9 @@ class DiagnosticsDocumentTest {
     private static Diagnostics load(String yaml) {
         Files files = MemoryFiles.of(Map.of("compose.yaml", yaml));
         ComposeLoader.Loaded loaded =
-                ComposeLoader.load(List.of("compose.yaml"), Environment.of(Map.of()), files, Reading.STACKCTL);
+                ComposeLoader.load(List.of("compose.yaml"), Environment.of(Map.of()), files, ComposeDialect.STACKCTL);
         Optional<Diagnostics> converted = loaded.file()
-                .map(file -> StackConverter.convert("demo", file, files, Reading.STACKCTL)
+                .map(file -> StackConverter.convert("demo", file, files, ComposeDialect.STACKCTL)
                         .diagnostics());
         return converted.map(loaded.diagnostics()::and).orElse(loaded.diagnostics());
     }

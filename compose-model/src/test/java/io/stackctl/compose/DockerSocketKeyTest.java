@@ -22,7 +22,7 @@ class DockerSocketKeyTest {
             """)
     void theKeyOrTheLabelSelectsTheSocket(String keys, DockerSocket expected) {
         var stack = StackConverter.convert(
-                        "demo", load(keys).file().orElseThrow(), MemoryFiles.of(Map.of()), Reading.STACKCTL)
+                        "demo", load(keys).file().orElseThrow(), MemoryFiles.of(Map.of()), ComposeDialect.STACKCTL)
                 .stack()
                 .orElseThrow();
 
@@ -39,6 +39,6 @@ class DockerSocketKeyTest {
 
     private static ComposeLoader.Loaded load(String keys) {
         var files = MemoryFiles.of(Map.of("compose.yaml", "services: {web: {image: web, " + keys + "}}"));
-        return ComposeLoader.load(List.of("compose.yaml"), Environment.of(Map.of()), files, Reading.STACKCTL);
+        return ComposeLoader.load(List.of("compose.yaml"), Environment.of(Map.of()), files, ComposeDialect.STACKCTL);
     }
 }

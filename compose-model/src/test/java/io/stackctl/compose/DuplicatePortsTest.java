@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class DuplicatePortsTest {
     private static List<Diagnostic> errors(String ports) {
         var files = MemoryFiles.of(Map.of("compose.yml", "services: {web: {image: nginx, ports: [" + ports + "]}}"));
-        return ComposeLoader.load(List.of("compose.yml"), Environment.of(Map.of()), files, Reading.PROJECT)
+        return ComposeLoader.load(List.of("compose.yml"), Environment.of(Map.of()), files, ComposeDialect.PROJECT)
                 .diagnostics()
                 .errors();
     }

@@ -22,15 +22,15 @@ class EmptyContentsTest {
               inline: {content: "${BLANK}"}
             """));
 
-    private static ComposeLoader.Loaded load(Reading reading, Map<String, String> variables) {
-        return ComposeLoader.load(List.of("compose.yml"), Environment.of(variables), FILES, reading);
+    private static ComposeLoader.Loaded load(ComposeDialect dialect, Map<String, String> variables) {
+        return ComposeLoader.load(List.of("compose.yml"), Environment.of(variables), FILES, dialect);
     }
 
     @Test
     void aProjectMountsAnEmptyFileAndSkipsOtherEmptySources() {
-        var loaded = load(Reading.PROJECT, Map.of("BLANK", ""));
+        var loaded = load(ComposeDialect.PROJECT, Map.of("BLANK", ""));
         assertThat(loaded.diagnostics().all()).isEmpty();
-        var converted = StackConverter.convert("shop", loaded.file().orElseThrow(), FILES, Reading.PROJECT);
+        var converted = StackConverter.convert("shop", loaded.file().orElseThrow(), FILES, ComposeDialect.PROJECT);
         var stack = converted.stack().orElseThrow();
         var container = stack.services().getFirst().container();
 
@@ -42,14 +42,16 @@ class EmptyContentsTest {
 
     @Test
     void aVariableThatIsNotSetRemainsAnErrorInAProject() {
-        assertThat(load(Reading.PROJECT, Map.of()).diagnostics().errors())
+        assertThat(load(ComposeDialect.PROJECT, Map.of()).diagnostics().errors())
                 .hasSize(2)
                 .allMatch(error -> error.code() == Code.REQUIRED_VARIABLE);
     }
 
     @Test
     void aStackRefusesEmptyContentWithARemedy() {
-        assertThat(load(Reading.STACKCTL, Map.of("BLANK", "")).diagnostics().errors())
+        assertThat(load(ComposeDialect.STACKCTL, Map.of("BLANK", ""))
+                        .diagnostics()
+                        .errors())
                 .hasSize(5)
                 .allSatisfy(error -> {
                     assertThat(error.code()).isEqualTo(Code.INVALID_CONTENT_SIZE);

@@ -50,17 +50,17 @@ class ExtensionsDocumentTest {
         List<String> examples = matches(EXAMPLE, section(key));
         List<Code> expected = key.equals("x-cluster-spec") ? List.of(Code.IGNORED_KEY) : List.of();
 
-        var reading = List.of("x-bind", "x-owner").contains(key) ? Reading.PROJECT : Reading.STACKCTL;
+        var dialect = List.of("x-bind", "x-owner").contains(key) ? ComposeDialect.PROJECT : ComposeDialect.STACKCTL;
 
         assertThat(examples).isNotEmpty();
         for (String example : examples) {
             var files = MemoryFiles.of(Map.of("compose.yaml", example));
-            var loaded = ComposeLoader.load(List.of("compose.yaml"), Environment.of(Map.of()), files, reading);
+            var loaded = ComposeLoader.load(List.of("compose.yaml"), Environment.of(Map.of()), files, dialect);
 
             assertThat(example).contains(key + ":");
             assertThat(loaded.diagnostics().all()).extracting(Diagnostic::code).containsExactlyElementsOf(expected);
 
-            var converted = StackConverter.convert("demo", loaded.file().orElseThrow(), files, reading);
+            var converted = StackConverter.convert("demo", loaded.file().orElseThrow(), files, dialect);
 
             assertThat(converted.diagnostics().all()).isEmpty();
             assertThat(converted.stack()).isPresent();

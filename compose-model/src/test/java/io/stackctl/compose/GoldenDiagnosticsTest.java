@@ -24,7 +24,10 @@ class GoldenDiagnosticsTest {
     void aFileGivesItsDiagnostics(Path yaml) throws IOException {
         String name = yaml.getFileName().toString();
         ComposeLoader.Loaded loaded = ComposeLoader.load(
-                List.of(name), ENVIRONMENT, MemoryFiles.of(Map.of(name, Files.readString(yaml))), Reading.STACKCTL);
+                List.of(name),
+                ENVIRONMENT,
+                MemoryFiles.of(Map.of(name, Files.readString(yaml))),
+                ComposeDialect.STACKCTL);
         String printed = new DiagnosticPrinter(Palette.PLAIN).print(loaded.diagnostics());
         Path golden = golden(yaml);
         if (Boolean.getBoolean("golden.update")) {

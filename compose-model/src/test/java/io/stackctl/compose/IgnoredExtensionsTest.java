@@ -22,7 +22,7 @@ import tools.jackson.databind.JsonNode;
 /** Generates every key of stackctl, and its misspellings, in every mapping that the schema describes. */
 class IgnoredExtensionsTest {
     private static final JsonNode SCHEMA = VersionedSchema.bundled();
-    private static final List<Reading> READINGS = List.of(Reading.STACKCTL, Reading.PROJECT);
+    private static final List<ComposeDialect> READINGS = List.of(ComposeDialect.STACKCTL, ComposeDialect.PROJECT);
     private static final String HOLE = "HOLE";
 
     /** A mapping with fixed keys, and a file on one line that has {@link #HOLE} in that mapping. */
@@ -75,19 +75,19 @@ class IgnoredExtensionsTest {
         return keys;
     }
 
-    private static Diagnostics load(Reading reading, Map<String, String> files, String... names) {
-        return ComposeLoader.load(List.of(names), Environment.of(Map.of()), MemoryFiles.of(files), reading)
+    private static Diagnostics load(ComposeDialect dialect, Map<String, String> files, String... names) {
+        return ComposeLoader.load(List.of(names), Environment.of(Map.of()), MemoryFiles.of(files), dialect)
                 .diagnostics();
     }
 
-    private static Diagnostics load(Reading reading, String file) {
-        return load(reading, Map.of("compose.yaml", file), "compose.yaml");
+    private static Diagnostics load(ComposeDialect dialect, String file) {
+        return load(dialect, Map.of("compose.yaml", file), "compose.yaml");
     }
 
     /** Returns the diagnostics that point at a key of a file on one line. */
-    private static List<Diagnostic> at(String key, String file, Reading reading) {
+    private static List<Diagnostic> at(String key, String file, ComposeDialect dialect) {
         String position = "compose.yaml:1:" + (file.lastIndexOf(key + ":") + 1);
-        return load(reading, file).all().stream()
+        return load(dialect, file).all().stream()
                 .filter(found -> position(found).equals(position))
                 .toList();
     }
@@ -97,8 +97,8 @@ class IgnoredExtensionsTest {
     }
 
     /** Only a project reads these lists. A stack warns about or rejects the whole list. */
-    private static boolean isRead(Place place, Reading reading) {
-        return reading == Reading.PROJECT
+    private static boolean isRead(Place place, ComposeDialect dialect) {
+        return dialect == ComposeDialect.PROJECT
                 || !place.schema().path("since").asString("").equals("project");
     }
 
@@ -113,13 +113,13 @@ class IgnoredExtensionsTest {
 
     @ParameterizedTest
     @EnumSource(names = {"STACKCTL", "PROJECT"})
-    void aMisplacedKeyIsReportedOnceAndIsAnErrorOnlyWhereAnyCustomKeyIs(Reading reading) {
+    void aMisplacedKeyIsReportedOnceAndIsAnErrorOnlyWhereAnyCustomKeyIs(ComposeDialect dialect) {
         Set<String> keys = keys();
-        for (Place place : places().stream().filter(one -> isRead(one, reading)).toList()) {
-            List<Diagnostic> custom = at("x-custom", place.with("x-custom"), reading);
+        for (Place place : places().stream().filter(one -> isRead(one, dialect)).toList()) {
+            List<Diagnostic> custom = at("x-custom", place.with("x-custom"), dialect);
             assertThat(custom).as(place.file()).allMatch(Diagnostic::isError);
             for (String key : keys.stream().filter(one -> !place.has(one)).toList()) {
-                List<Diagnostic> found = at(key, place.with(key), reading);
+                List<Diagnostic> found = at(key, place.with(key), dialect);
                 // The value is 1, which only `x-owner` could take. The top level gets only warnings.
                 Code allowed =
                         key.equals("x-owner") && !place.has("services") ? Code.IGNORED_EXTENSION : Code.IGNORED_KEY;
@@ -140,8 +140,8 @@ class IgnoredExtensionsTest {
         for (Place place : places()) {
             for (String key : keys().stream().filter(place::has).toList()) {
                 for (String typo : misspellings(key)) {
-                    for (Reading reading : READINGS) {
-                        assertThat(at(typo, place.with(typo), reading))
+                    for (ComposeDialect dialect : READINGS) {
+                        assertThat(at(typo, place.with(typo), dialect))
                                 .as(place.with(typo))
                                 .extracting(found -> found.label().orElse(""))
                                 .containsExactly("did you mean `" + key + "`?");
@@ -167,7 +167,7 @@ class IgnoredExtensionsTest {
 
     @Test
     void aMisspelledKeyInTheWrongPlaceGetsBothCorrections() {
-        assertThat(at("x-stanby", "services: {web: {image: a, x-stanby: {}}}", Reading.STACKCTL))
+        assertThat(at("x-stanby", "services: {web: {image: a, x-stanby: {}}}", ComposeDialect.STACKCTL))
                 .extracting(found -> found.label().orElse(""))
                 .containsExactly("did you mean `x-standby`? It belongs on a top-level volume");
     }
@@ -187,8 +187,8 @@ class IgnoredExtensionsTest {
         files.put("base.yaml", "services:\n  base:\n    image: a\n    x-standby: {}\n");
         files.put("included.yaml", "volumes:\n  data:\n    x-backups: {}\n");
 
-        for (Reading reading : READINGS) {
-            Diagnostics found = load(reading, files, "compose.yaml", "override.yaml");
+        for (ComposeDialect dialect : READINGS) {
+            Diagnostics found = load(dialect, files, "compose.yaml", "override.yaml");
 
             assertThat(found.warnings()).isEmpty();
             assertThat(found.errors())
@@ -218,8 +218,8 @@ class IgnoredExtensionsTest {
     void anchorsNamesAndKeysOfOtherToolsAreQuiet(String text) {
         String file = text + "\nservices: {x-backup: {image: a, environment: {x-drain: a}}}";
 
-        for (Reading reading : READINGS) {
-            assertThat(load(reading, file).all()).isEmpty();
+        for (ComposeDialect dialect : READINGS) {
+            assertThat(load(dialect, file).all()).isEmpty();
         }
     }
 
@@ -232,7 +232,7 @@ class IgnoredExtensionsTest {
                 "{services: {web: {image: a, deploy: {x-drain: &time 5s}}}}"
             })
     void onlyAnAnchorDefinedUnderATopLevelKeyExcusesIt(String file) {
-        assertThat(at("x-drain", file, Reading.PROJECT))
+        assertThat(at("x-drain", file, ComposeDialect.PROJECT))
                 .extracting(Diagnostic::code)
                 .containsExactly(Code.IGNORED_KEY);
     }
@@ -244,16 +244,16 @@ class IgnoredExtensionsTest {
         String file = "services: {web: {image: a, volumes: [{type: %s, target: /data, " + entry + "}]}}";
         String bind = file.formatted("bind, source: /srv");
 
-        assertThat(at(key, bind, Reading.PROJECT)).isEmpty();
-        assertThat(at(key, bind, Reading.STACKCTL)).isEmpty();
-        assertThat(at(key, file.formatted("volume"), Reading.PROJECT))
+        assertThat(at(key, bind, ComposeDialect.PROJECT)).isEmpty();
+        assertThat(at(key, bind, ComposeDialect.STACKCTL)).isEmpty();
+        assertThat(at(key, file.formatted("volume"), ComposeDialect.PROJECT))
                 .extracting(Diagnostic::message)
                 .containsExactly("`" + key + "` has no effect on a mount that is not a bind mount");
     }
 
     @Test
     void dockersRulesHaveNoSuchWarning() {
-        assertThat(at("x-drian", "services: {web: {image: a, x-drian: 5s}}", Reading.DOCKER_STACK))
+        assertThat(at("x-drian", "services: {web: {image: a, x-drian: 5s}}", ComposeDialect.DOCKER_STACK))
                 .isEmpty();
     }
 
@@ -261,11 +261,11 @@ class IgnoredExtensionsTest {
     @ValueSource(
             strings = {"x-owner: payments", "x-owners: Platform Team", "x-scheduler: airflow", "x-backup: nightly"})
     void aNameThatOurKeyCouldNotTakeIsTheUsersOwnMetadata(String entry) {
-        for (Reading reading : READINGS) {
-            assertThat(load(reading, entry + "\nservices: {web: {image: a}}").all())
+        for (ComposeDialect dialect : READINGS) {
+            assertThat(load(dialect, entry + "\nservices: {web: {image: a}}").all())
                     .isEmpty();
         }
-        assertThat(load(Reading.STACKCTL, "services: {web: {image: a, x-owner: ops@example.com}}")
+        assertThat(load(ComposeDialect.STACKCTL, "services: {web: {image: a, x-owner: ops@example.com}}")
                         .all())
                 .isEmpty();
     }
@@ -273,7 +273,7 @@ class IgnoredExtensionsTest {
     @ParameterizedTest
     @ValueSource(strings = {"x-predeploy: migrate", "x-schedule: daily", "x-bind: sync", "x-disposable: true"})
     void aWordThatMayBeMeantForOurKeyIsReported(String entry) {
-        assertThat(load(Reading.STACKCTL, entry + "\nservices: {web: {image: a}}")
+        assertThat(load(ComposeDialect.STACKCTL, entry + "\nservices: {web: {image: a}}")
                         .all())
                 .extracting(Diagnostic::code)
                 .containsExactly(Code.IGNORED_KEY);

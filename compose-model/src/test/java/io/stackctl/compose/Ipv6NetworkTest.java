@@ -26,12 +26,12 @@ class Ipv6NetworkTest {
                 List.of("compose.yaml"),
                 Environment.of(Map.of()),
                 MemoryFiles.of(Map.of("compose.yaml", text)),
-                Reading.STACKCTL);
+                ComposeDialect.STACKCTL);
     }
 
     private static StackSpec stack(String text) {
         return StackConverter.convert(
-                        "demo", load(text).file().orElseThrow(), MemoryFiles.of(Map.of()), Reading.STACKCTL)
+                        "demo", load(text).file().orElseThrow(), MemoryFiles.of(Map.of()), ComposeDialect.STACKCTL)
                 .stack()
                 .orElseThrow();
     }

@@ -36,7 +36,7 @@ class KeywordCaseTest {
 
     private static List<String> errors(String keys) {
         var files = MemoryFiles.of(Map.of("compose.yaml", "services: {web: {image: nginx, " + keys + "}}"));
-        return ComposeLoader.load(List.of("compose.yaml"), Environment.of(Map.of()), files, Reading.STACKCTL)
+        return ComposeLoader.load(List.of("compose.yaml"), Environment.of(Map.of()), files, ComposeDialect.STACKCTL)
                 .diagnostics()
                 .errors()
                 .stream()

@@ -33,24 +33,24 @@ public final class LoaderFuzz {
             texts.put("compose" + texts.size() + ".yaml", text.getBytes(StandardCharsets.ISO_8859_1));
         }
         Files files = new GivenFiles(texts);
-        for (Reading reading : Reading.values()) {
-            show(List.copyOf(texts.keySet()), files, reading);
-            deploy(List.copyOf(texts.keySet()), files, reading);
+        for (ComposeDialect dialect : ComposeDialect.values()) {
+            show(List.copyOf(texts.keySet()), files, dialect);
+            deploy(List.copyOf(texts.keySet()), files, dialect);
         }
     }
 
-    private static void show(List<String> names, Files files, Reading reading) {
-        ComposeLoader.Shown shown = ComposeLoader.loadForDisplay(names, ENVIRONMENT, files, true, reading);
+    private static void show(List<String> names, Files files, ComposeDialect dialect) {
+        ComposeLoader.MergedFiles shown = ComposeLoader.loadForDisplay(names, ENVIRONMENT, files, true, dialect);
         print(shown.diagnostics());
         require(shown.tree().isEmpty() == shown.diagnostics().hasErrors(), "no result and no error, or both");
-        if (shown.tree().isPresent() && reading == Reading.STACKCTL) {
+        if (shown.tree().isPresent() && dialect == ComposeDialect.STACKCTL) {
             String once = ConfigPrinter.printReplaced(shown.tree().get());
-            ComposeLoader.Shown again = ComposeLoader.loadForDisplay(
+            ComposeLoader.MergedFiles again = ComposeLoader.loadForDisplay(
                     List.of("compose.yaml"),
                     ENVIRONMENT,
                     new GivenFiles(Map.of("compose.yaml", once.getBytes(StandardCharsets.UTF_8))),
                     true,
-                    reading);
+                    dialect);
             Yaml.Mapping tree = again.tree()
                     .orElseThrow(() -> new IllegalStateException("what was printed is refused: "
                             + again.diagnostics().errors() + "\n" + once));
@@ -59,15 +59,15 @@ public final class LoaderFuzz {
         }
     }
 
-    private static void deploy(List<String> names, Files files, Reading reading) {
-        ComposeLoader.Loaded loaded = ComposeLoader.load(names, ENVIRONMENT, files, reading);
+    private static void deploy(List<String> names, Files files, ComposeDialect dialect) {
+        ComposeLoader.Loaded loaded = ComposeLoader.load(names, ENVIRONMENT, files, dialect);
         print(loaded.diagnostics());
         loaded.file().ifPresent(file -> {
-            StackConverter.Converted converted = StackConverter.convert("demo", file, files, reading);
+            StackConverter.Converted converted = StackConverter.convert("demo", file, files, dialect);
             print(converted.diagnostics());
             if (converted.stack().isPresent()) {
                 require(
-                        !EngineRequests.print(converted, file, Reading.DOCKER_STACK)
+                        !EngineRequests.print(converted, file, ComposeDialect.DOCKER_STACK)
                                 .isEmpty(),
                         "no requests");
             }

@@ -62,8 +62,8 @@ class MergerTest {
 
     @Test
     void dockerPutsALaterObjectInThePlaceOfAnEarlierOne() {
-        ComposeLoader.Shown loaded = load(
-                Reading.DOCKER_STACK,
+        ComposeLoader.MergedFiles loaded = load(
+                ComposeDialect.DOCKER_STACK,
                 file("volumes: {v: {driver_opts: {type: nfs}}}"),
                 file("volumes: {v: {name: n}}"));
 
@@ -72,7 +72,7 @@ class MergerTest {
 
     @Test
     void aVolumeThatWasThereAndIsCreatedAfterAllGivesAWarning() {
-        ComposeLoader.Shown loaded =
+        ComposeLoader.MergedFiles loaded =
                 load(file("volumes: {v: {external: true}}"), file("volumes: {v: {driver: local}}"));
 
         assertThat(loaded.diagnostics().all()).singleElement().satisfies(warning -> {
@@ -94,8 +94,8 @@ class MergerTest {
 
     @Test
     void anEntryThatDockersRulesLoseGivesAWarning() {
-        ComposeLoader.Shown loaded =
-                load(Reading.DOCKER_STACK, service("ports: ['53:53/tcp', '53:53/udp']"), service("tty: true"));
+        ComposeLoader.MergedFiles loaded =
+                load(ComposeDialect.DOCKER_STACK, service("ports: ['53:53/tcp', '53:53/udp']"), service("tty: true"));
 
         assertThat(loaded.diagnostics().all()).extracting(Diagnostic::code).containsExactly(Code.COLLAPSED_ENTRY);
     }
@@ -104,13 +104,13 @@ class MergerTest {
     void theRemedyForALostEntryKeepsIt() {
         String ports = "ports: ['443:443/tcp', '443:443/udp']";
 
-        assertThat(load(Reading.DOCKER_STACK, service(ports), service("tty: true"))
+        assertThat(load(ComposeDialect.DOCKER_STACK, service(ports), service("tty: true"))
                         .diagnostics()
                         .warnings()
                         .getFirst()
                         .label())
                 .contains("to keep both, list `ports` only in the last file that defines this service");
-        assertThat(load(Reading.DOCKER_STACK, service("tty: true"), service(ports))
+        assertThat(load(ComposeDialect.DOCKER_STACK, service("tty: true"), service(ports))
                         .diagnostics()
                         .all())
                 .isEmpty();
@@ -125,7 +125,7 @@ class MergerTest {
 
     @Test
     void anErrorIsShownInTheFileThatCausedIt() {
-        ComposeLoader.Shown loaded = load(service("tty: true"), service("tyy: true"));
+        ComposeLoader.MergedFiles loaded = load(service("tty: true"), service("tyy: true"));
 
         assertThat(loaded.diagnostics().errors())
                 .singleElement()
@@ -144,14 +144,14 @@ class MergerTest {
         return ConfigPrinter.print(load(files).tree().orElseThrow());
     }
 
-    private static ComposeLoader.Shown load(String... files) {
-        return load(Reading.STACKCTL, files);
+    private static ComposeLoader.MergedFiles load(String... files) {
+        return load(ComposeDialect.STACKCTL, files);
     }
 
-    private static ComposeLoader.Shown load(Reading reading, String... files) {
+    private static ComposeLoader.MergedFiles load(ComposeDialect dialect, String... files) {
         MemoryFiles memory = MemoryFiles.of(
                 files.length == 1 ? Map.of("a.yml", files[0]) : Map.of("a.yml", files[0], "b.yml", files[1]));
         List<String> names = files.length == 1 ? List.of("a.yml") : List.of("a.yml", "b.yml");
-        return ComposeLoader.loadForDisplay(names, Environment.of(Map.of()), memory, true, reading);
+        return ComposeLoader.loadForDisplay(names, Environment.of(Map.of()), memory, true, dialect);
     }
 }

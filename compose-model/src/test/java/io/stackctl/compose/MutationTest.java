@@ -196,7 +196,7 @@ class MutationTest {
 
     private static List<Diagnostic> load(List<String> lines) {
         Files files = MemoryFiles.of(Map.of("compose.yaml", String.join("\n", lines), "token.txt", "secret"));
-        return ComposeLoader.load(List.of("compose.yaml"), Environment.of(Map.of()), files, Reading.STACKCTL)
+        return ComposeLoader.load(List.of("compose.yaml"), Environment.of(Map.of()), files, ComposeDialect.STACKCTL)
                 .diagnostics()
                 .errors();
     }

@@ -33,7 +33,7 @@ class NestedVariableTest {
                 "${X:-a}:-${A}} | a:-1}",
             })
     void variablesStandWithinVariables(String text, String expected) {
-        assertThat(Template.interpolate(text, NestedVariableTest::variable, Reading.STACKCTL))
+        assertThat(Template.interpolate(text, NestedVariableTest::variable, ComposeDialect.STACKCTL))
                 .isInstanceOfSatisfying(
                         Template.Interpolated.class,
                         replaced -> assertThat(replaced.text()).isEqualTo(expected));
@@ -41,7 +41,8 @@ class NestedVariableTest {
 
     @Test
     void whatIsNeededWithinIsMissedAtItsOwnPlace() {
-        assertThat(Template.interpolate("a ${X:-${Y:?give ${FOO}}}", NestedVariableTest::variable, Reading.STACKCTL))
+        assertThat(Template.interpolate(
+                        "a ${X:-${Y:?give ${FOO}}}", NestedVariableTest::variable, ComposeDialect.STACKCTL))
                 .isEqualTo(new Template.Missing("Y", "give first", 7, 17));
     }
 
@@ -51,9 +52,11 @@ class NestedVariableTest {
 
         Assertions.assertThatNoException()
                 .isThrownBy(() -> org.junit.jupiter.api.Assertions.assertTimeout(Duration.ofMinutes(1), () -> {
-                    Template.interpolate(open, NestedVariableTest::variable, Reading.STACKCTL);
-                    Template.interpolate(open + "}".repeat(500_000), NestedVariableTest::variable, Reading.STACKCTL);
-                    Template.interpolate("${A-".repeat(500_000), NestedVariableTest::variable, Reading.DOCKER_STACK);
+                    Template.interpolate(open, NestedVariableTest::variable, ComposeDialect.STACKCTL);
+                    Template.interpolate(
+                            open + "}".repeat(500_000), NestedVariableTest::variable, ComposeDialect.STACKCTL);
+                    Template.interpolate(
+                            "${A-".repeat(500_000), NestedVariableTest::variable, ComposeDialect.DOCKER_STACK);
                 }));
     }
 

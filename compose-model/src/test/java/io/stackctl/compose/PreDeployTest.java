@@ -17,14 +17,14 @@ class PreDeployTest {
 
     @Test
     void aCommandLineAndAListOfWordsReachTheSpec() {
-        assertThat(preDeploy(Reading.STACKCTL, "line")).containsExactly("./migrate", "--to", "the latest");
-        assertThat(preDeploy(Reading.STACKCTL, "list")).containsExactly("./migrate", "2");
-        assertThat(preDeploy(Reading.STACKCTL, "none")).isEmpty();
+        assertThat(preDeploy(ComposeDialect.STACKCTL, "line")).containsExactly("./migrate", "--to", "the latest");
+        assertThat(preDeploy(ComposeDialect.STACKCTL, "list")).containsExactly("./migrate", "2");
+        assertThat(preDeploy(ComposeDialect.STACKCTL, "none")).isEmpty();
     }
 
     @Test
     void dockerTakesNoNotice() {
-        assertThat(preDeploy(Reading.DOCKER_STACK, "line")).isEmpty();
+        assertThat(preDeploy(ComposeDialect.DOCKER_STACK, "line")).isEmpty();
     }
 
     @Test
@@ -32,20 +32,21 @@ class PreDeployTest {
         Files files = MemoryFiles.of(Map.of(
                 "a.yaml", "services: {web: {image: web, x-pre-deploy: ./migrate}}",
                 "b.yaml", "services: {web: {x-pre-deploy: ./check all}}"));
-        var loaded = ComposeLoader.load(List.of("a.yaml", "b.yaml"), Environment.of(Map.of()), files, Reading.STACKCTL);
-        assertThat(preDeploy(loaded, Reading.STACKCTL, "web")).containsExactly("./check", "all");
+        var loaded = ComposeLoader.load(
+                List.of("a.yaml", "b.yaml"), Environment.of(Map.of()), files, ComposeDialect.STACKCTL);
+        assertThat(preDeploy(loaded, ComposeDialect.STACKCTL, "web")).containsExactly("./check", "all");
     }
 
-    private static List<String> preDeploy(Reading reading, String service) {
+    private static List<String> preDeploy(ComposeDialect dialect, String service) {
         Files files = MemoryFiles.of(Map.of("compose.yaml", FILE));
         return preDeploy(
-                ComposeLoader.load(List.of("compose.yaml"), Environment.of(Map.of()), files, reading),
-                reading,
+                ComposeLoader.load(List.of("compose.yaml"), Environment.of(Map.of()), files, dialect),
+                dialect,
                 service);
     }
 
-    private static List<String> preDeploy(ComposeLoader.Loaded loaded, Reading reading, String service) {
-        return StackConverter.convert("demo", loaded.file().orElseThrow(), MemoryFiles.of(Map.of()), reading)
+    private static List<String> preDeploy(ComposeLoader.Loaded loaded, ComposeDialect dialect, String service) {
+        return StackConverter.convert("demo", loaded.file().orElseThrow(), MemoryFiles.of(Map.of()), dialect)
                 .stack()
                 .orElseThrow()
                 .services()

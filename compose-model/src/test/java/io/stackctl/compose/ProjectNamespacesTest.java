@@ -23,7 +23,7 @@ class ProjectNamespacesTest {
     }
 
     private static ComposeLoader.Loaded load(Files files) {
-        return ComposeLoader.load(List.of("compose.yml"), Environment.of(Map.of()), files, Reading.PROJECT);
+        return ComposeLoader.load(List.of("compose.yml"), Environment.of(Map.of()), files, ComposeDialect.PROJECT);
     }
 
     @Test
@@ -31,7 +31,7 @@ class ProjectNamespacesTest {
         var files = files("network_mode: 'container:tunnel', pid: 'service:closed', ipc: 'service:vpn.main'");
         var loaded = load(files);
         assertThat(loaded.diagnostics().all()).isEmpty();
-        var services = StackConverter.convert("shop", loaded.file().orElseThrow(), files, Reading.PROJECT)
+        var services = StackConverter.convert("shop", loaded.file().orElseThrow(), files, ComposeDialect.PROJECT)
                 .stack()
                 .orElseThrow()
                 .services();

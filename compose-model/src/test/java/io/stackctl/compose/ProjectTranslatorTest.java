@@ -41,15 +41,15 @@ class ProjectTranslatorTest {
         }
     }
 
-    private Result read(Reading reading, String... yamls) {
+    private Result read(ComposeDialect dialect, String... yamls) {
         var names = new ArrayList<String>();
         for (var yaml : yamls) {
             names.add("compose" + names.size() + ".yml");
             texts.put(names.getLast(), yaml);
         }
         var files = MemoryFiles.of(texts);
-        var loaded = ComposeLoader.load(names, environment, files, reading);
-        var converted = loaded.file().map(file -> StackConverter.convert("shop", file, files, reading));
+        var loaded = ComposeLoader.load(names, environment, files, dialect);
+        var converted = loaded.file().map(file -> StackConverter.convert("shop", file, files, dialect));
         return new Result(
                 converted,
                 converted
@@ -58,7 +58,7 @@ class ProjectTranslatorTest {
     }
 
     private Result project(String... yamls) {
-        return read(Reading.PROJECT, yamls);
+        return read(ComposeDialect.PROJECT, yamls);
     }
 
     private static String web(String keys) {
@@ -148,7 +148,7 @@ class ProjectTranslatorTest {
         assertThat(web.container().privileges().privileged()).isFalse();
         assertThat(web.container().command().arguments()).isEmpty();
         assertThat(web.container().healthcheck().orElseThrow().test()).containsExactly("CMD-SHELL", "new");
-        assertThat(web.container().naming().servers()).containsExactly("1.1.1.1");
+        assertThat(web.container().dns().servers()).containsExactly("1.1.1.1");
         assertThat(web.ports()).extracting(PortSpec::target).containsExactly(80, 81, 53, 53);
     }
 
@@ -265,7 +265,7 @@ class ProjectTranslatorTest {
                         new DeviceRequest("", DeviceRequest.ALL, List.of(), List.of("gpu"), new TreeMap<>()),
                         new DeviceRequest("cdi", 0, List.of("vendor.com/fpga=0"), List.of(), new TreeMap<>()));
 
-        var inStack = read(Reading.STACKCTL, yaml).service("web").container();
+        var inStack = read(ComposeDialect.STACKCTL, yaml).service("web").container();
         assertThat(inStack.command().hooks()).isEqualTo(Hooks.NONE);
         assertThat(inStack.access().deviceRequests()).isEmpty();
     }
@@ -279,8 +279,8 @@ class ProjectTranslatorTest {
                   web: {build: {secrets: [npm, key]}, secrets: [key]}
                 secrets: {npm: {file: npmrc}, key: {file: key}}
                 """;
-        for (var reading : List.of(Reading.PROJECT, Reading.STACKCTL_WITH_BUILDS)) {
-            var result = read(reading, yaml);
+        for (var dialect : List.of(ComposeDialect.PROJECT, ComposeDialect.STACKCTL_WITH_BUILDS)) {
+            var result = read(dialect, yaml);
             assertThat(result.service("web").container().image()).isEqualTo("shop-web:latest");
             assertThat(result.converted().orElseThrow().secrets())
                     .map(FileContent::name)
@@ -334,7 +334,7 @@ class ProjectTranslatorTest {
     @Test
     void withoutTheFlagBuildsAndLocalBindsNameIt() {
         var found = read(
-                        Reading.STACKCTL,
+                        ComposeDialect.STACKCTL,
                         web("build: ., volumes: ['./site:/site', '/srv/data:/data', '/etc/localtime:/etc/localtime']"))
                 .diagnostics()
                 .all();

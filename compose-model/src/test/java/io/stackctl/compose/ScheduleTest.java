@@ -24,34 +24,44 @@ class ScheduleTest {
 
     @Test
     void bothFormsReachTheSpec() {
-        assertThat(schedule(Reading.STACKCTL, "short")).contains(new Schedule("0 3 * * *", "UTC", Overlap.SKIP, 3));
-        assertThat(schedule(Reading.STACKCTL, "whole"))
+        assertThat(schedule(ComposeDialect.STACKCTL, "short"))
+                .contains(new Schedule("0 3 * * *", "UTC", Overlap.SKIP, 3));
+        assertThat(schedule(ComposeDialect.STACKCTL, "whole"))
                 .contains(new Schedule("*/5 * * * *", "Europe/Berlin", Overlap.ALLOW, 7));
     }
 
     @Test
     void dockerTakesNoNotice() {
-        assertThat(schedule(Reading.DOCKER_STACK, "whole")).isEmpty();
+        assertThat(schedule(ComposeDialect.DOCKER_STACK, "whole")).isEmpty();
     }
 
     @Test
     void aFailedRunIsRetriedOnlyIfTheFileAsks() {
-        assertThat(spec(Reading.STACKCTL, "short").orElseThrow().restart().condition())
+        assertThat(spec(ComposeDialect.STACKCTL, "short")
+                        .orElseThrow()
+                        .restart()
+                        .condition())
                 .isEqualTo(Restart.Condition.NONE);
-        assertThat(spec(Reading.STACKCTL, "whole").orElseThrow().restart().condition())
+        assertThat(spec(ComposeDialect.STACKCTL, "whole")
+                        .orElseThrow()
+                        .restart()
+                        .condition())
                 .isEqualTo(Restart.Condition.ANY);
-        assertThat(spec(Reading.DOCKER_STACK, "short").orElseThrow().restart().condition())
+        assertThat(spec(ComposeDialect.DOCKER_STACK, "short")
+                        .orElseThrow()
+                        .restart()
+                        .condition())
                 .isEqualTo(Restart.Condition.ANY);
     }
 
-    private static Optional<Schedule> schedule(Reading reading, String service) {
-        return spec(reading, service).flatMap(ServiceSpec::schedule);
+    private static Optional<Schedule> schedule(ComposeDialect dialect, String service) {
+        return spec(dialect, service).flatMap(ServiceSpec::schedule);
     }
 
-    private static Optional<ServiceSpec> spec(Reading reading, String service) {
+    private static Optional<ServiceSpec> spec(ComposeDialect dialect, String service) {
         Files files = MemoryFiles.of(Map.of("compose.yaml", FILE));
-        var loaded = ComposeLoader.load(List.of("compose.yaml"), Environment.of(Map.of()), files, reading);
-        return StackConverter.convert("demo", loaded.file().orElseThrow(), files, reading)
+        var loaded = ComposeLoader.load(List.of("compose.yaml"), Environment.of(Map.of()), files, dialect);
+        return StackConverter.convert("demo", loaded.file().orElseThrow(), files, dialect)
                 .stack()
                 .orElseThrow()
                 .services()

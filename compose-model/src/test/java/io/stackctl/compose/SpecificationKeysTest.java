@@ -51,7 +51,7 @@ class SpecificationKeysTest {
     @Test
     void theReadingOfDockerRefusesThem() {
         for (String line : List.of("group_add: [audio]", "pull_policy: always", "depends_on: {db: {}}")) {
-            assertThat(load("    " + line + "\n", Reading.DOCKER_STACK)
+            assertThat(load("    " + line + "\n", ComposeDialect.DOCKER_STACK)
                             .diagnostics()
                             .hasErrors())
                     .as(line)
@@ -62,7 +62,7 @@ class SpecificationKeysTest {
     @Test
     void keysThatHaveNoEffectAreReported() {
         ComposeLoader.Loaded loaded =
-                load("    pull_policy: daily\n    gpus: all\n    post_start: []\n", Reading.STACKCTL);
+                load("    pull_policy: daily\n    gpus: all\n    post_start: []\n", ComposeDialect.STACKCTL);
 
         assertThat(loaded.diagnostics().warnings())
                 .extracting(Diagnostic::code)
@@ -107,7 +107,8 @@ class SpecificationKeysTest {
     @Test
     void keysThatDockerIgnoresAndWeHonorAreNoted() {
         ComposeLoader.Loaded loaded = load(
-                "    privileged: true\n    pid: host\n    devices: [/dev/fuse]\n    shm_size: 64M\n", Reading.STACKCTL);
+                "    privileged: true\n    pid: host\n    devices: [/dev/fuse]\n    shm_size: 64M\n",
+                ComposeDialect.STACKCTL);
 
         assertThat(loaded.diagnostics().warnings()).isEmpty();
         assertThat(loaded.diagnostics().notes())
@@ -121,7 +122,8 @@ class SpecificationKeysTest {
     @Test
     void valuesThatOneEngineCannotHonorAreReported() {
         ComposeLoader.Loaded loaded = load(
-                "    pid: service:db\n    network_mode: bridge\n    devices: [vendor.com/gpu=0]\n", Reading.STACKCTL);
+                "    pid: service:db\n    network_mode: bridge\n    devices: [vendor.com/gpu=0]\n",
+                ComposeDialect.STACKCTL);
 
         assertThat(loaded.diagnostics().notes()).isEmpty();
         assertThat(loaded.diagnostics().errors())
@@ -134,7 +136,7 @@ class SpecificationKeysTest {
 
     @Test
     void aServiceOnTheNetworkOfTheNodeIsOnNoOtherAndPublishesNothing() {
-        ComposeLoader.Loaded loaded = load("    network_mode: host\n    ports: [80]\n", Reading.STACKCTL);
+        ComposeLoader.Loaded loaded = load("    network_mode: host\n    ports: [80]\n", ComposeDialect.STACKCTL);
         StackSpec stack = stack(loaded, files(""));
 
         assertThat(stack.networks()).isEmpty();
@@ -192,15 +194,16 @@ class SpecificationKeysTest {
                 secrets: {token: {environment: TOKEN}}
                 """));
         Environment environment = Environment.of(Map.of("PORT", "80", "TOKEN", "s3cret"));
-        ComposeLoader.Loaded loaded = ComposeLoader.load(List.of("compose.yaml"), environment, files, Reading.STACKCTL);
+        ComposeLoader.Loaded loaded =
+                ComposeLoader.load(List.of("compose.yaml"), environment, files, ComposeDialect.STACKCTL);
         StackConverter.Converted converted =
-                StackConverter.convert("demo", loaded.file().orElseThrow(), files, Reading.STACKCTL);
+                StackConverter.convert("demo", loaded.file().orElseThrow(), files, ComposeDialect.STACKCTL);
 
         assertThat(converted.configs().getFirst().bytes()).asString().isEqualTo("port 80");
         assertThat(converted.secrets().getFirst().bytes()).asString().isEqualTo("s3cret");
         assertThat(ConfigPrinter.print(loaded.file().orElseThrow().tree())).doesNotContain("s3cret");
         assertThat(loaded.file().orElseThrow().toString()).doesNotContain("s3cret");
-        assertThat(ComposeLoader.load(List.of("compose.yaml"), Environment.of(Map.of()), files, Reading.STACKCTL)
+        assertThat(ComposeLoader.load(List.of("compose.yaml"), Environment.of(Map.of()), files, ComposeDialect.STACKCTL)
                         .diagnostics()
                         .errors())
                 .extracting(Diagnostic::code)
@@ -220,7 +223,7 @@ class SpecificationKeysTest {
                 "quoted.env", "A='one two' # said\nB=\"${A}!\"\n",
                 "raw.env", "C='one two'\n"));
         ComposeLoader.Loaded loaded =
-                ComposeLoader.load(List.of("compose.yaml"), Environment.of(Map.of()), files, Reading.STACKCTL);
+                ComposeLoader.load(List.of("compose.yaml"), Environment.of(Map.of()), files, ComposeDialect.STACKCTL);
 
         assertThat(stack(loaded, files)
                         .services()
@@ -239,7 +242,7 @@ class SpecificationKeysTest {
                 "raw.env",
                 "PW=pa$sword!\nOPTIONS=\"--size=2\"\n"));
         ComposeLoader.Loaded loaded =
-                ComposeLoader.load(List.of("compose.yaml"), Environment.of(Map.of()), files, Reading.STACKCTL);
+                ComposeLoader.load(List.of("compose.yaml"), Environment.of(Map.of()), files, ComposeDialect.STACKCTL);
 
         assertThat(stack(loaded, files)
                         .services()
@@ -280,17 +283,17 @@ class SpecificationKeysTest {
                         "demo",
                         loaded.file().orElseThrow(() -> new AssertionError(loaded.diagnostics())),
                         files,
-                        Reading.STACKCTL)
+                        ComposeDialect.STACKCTL)
                 .stack()
                 .orElseThrow();
     }
 
     private static ComposeLoader.Loaded load(String lines) {
-        return load(lines, Reading.STACKCTL);
+        return load(lines, ComposeDialect.STACKCTL);
     }
 
-    private static ComposeLoader.Loaded load(String lines, Reading reading) {
-        return ComposeLoader.load(List.of("compose.yaml"), Environment.of(Map.of()), files(lines), reading);
+    private static ComposeLoader.Loaded load(String lines, ComposeDialect dialect) {
+        return ComposeLoader.load(List.of("compose.yaml"), Environment.of(Map.of()), files(lines), dialect);
     }
 
     private static Files files(String lines) {

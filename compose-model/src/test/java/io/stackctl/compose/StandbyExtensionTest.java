@@ -33,8 +33,8 @@ class StandbyExtensionTest {
 
     @ParameterizedTest
     @EnumSource(names = {"STACKCTL", "PROJECT"})
-    void policiesBecomeServiceLabels(Reading reading) {
-        var services = services(reading, FILE);
+    void policiesBecomeServiceLabels(ComposeDialect dialect) {
+        var services = services(dialect, FILE);
 
         assertThat(services.getFirst().labels())
                 .containsEntry(DATA, "interval=120s; failover=auto; max_age=360s; wait=30s; lease=true");
@@ -42,41 +42,41 @@ class StandbyExtensionTest {
                 .containsEntry(
                         StandbyPolicy.LABEL + "/certs",
                         "interval=60s; failover=manual; max_age=300s; wait=0s; lease=false");
-        assertThat(services(reading, FILE.replace("2m", "1m")).getFirst().keepsTasksOf(services.getFirst()))
+        assertThat(services(dialect, FILE.replace("2m", "1m")).getFirst().keepsTasksOf(services.getFirst()))
                 .isTrue();
         assertThat(services(
-                        reading,
+                        dialect,
                         ConfigPrinter.printReplaced(
-                                load(reading, FILE).file().orElseThrow().tree())))
+                                load(dialect, FILE).file().orElseThrow().tree())))
                 .isEqualTo(services);
     }
 
     @Test
     void everyWriterOfTheGroupAndItsOneOffTasksGetALease() {
-        var leased = services(Reading.STACKCTL, FILE, "services: {db: {x-lease: 1m}}").stream()
-                .filter(spec -> spec.pace().lease().isPresent())
+        var leased = services(ComposeDialect.STACKCTL, FILE, "services: {db: {x-lease: 1m}}").stream()
+                .filter(spec -> spec.timings().lease().isPresent())
                 .toList();
 
         assertThat(leased)
                 .map(spec -> spec.name() + " "
-                        + spec.pace().lease().orElseThrow().time().toSeconds())
+                        + spec.timings().lease().orElseThrow().time().toSeconds())
                 .containsExactly("demo_db 60", "demo_rotate 20");
         for (ServiceSpec spec : leased) {
             var run = RunOnce.like(spec, "run", spec.container().command(), new Mode.Replicated(1));
-            assertThat(run.pace().lease()).isEqualTo(spec.pace().lease());
+            assertThat(run.timings().lease()).isEqualTo(spec.timings().lease());
         }
     }
 
     @ParameterizedTest
     @EnumSource(names = {"STACKCTL", "PROJECT"})
-    void aLaterFileReplacesAWholePolicy(Reading reading) {
-        assertThat(services(reading, FILE, "volumes: {data: {x-standby: {}}}")
+    void aLaterFileReplacesAWholePolicy(ComposeDialect dialect) {
+        assertThat(services(dialect, FILE, "volumes: {data: {x-standby: {}}}")
                         .getFirst()
                         .labels()
                         .get(DATA))
                 .startsWith("interval=60s; failover=manual");
-        assertThat(services(reading, FILE, "volumes: {data: {x-standby: false}, certs: {x-standby: false}}"))
-                .isEqualTo(services(reading, FILE.replace("x-standby", "x-other")));
+        assertThat(services(dialect, FILE, "volumes: {data: {x-standby: false}, certs: {x-standby: false}}"))
+                .isEqualTo(services(dialect, FILE.replace("x-standby", "x-other")));
     }
 
     @ParameterizedTest
@@ -97,9 +97,9 @@ class StandbyExtensionTest {
             deploy: {labels: {io.stackctl.standby./data: a=b}} | name: d | 1 | unknown option a
             """)
     void aStandbyThatCannotWorkIsAnErrorWithItsPlace(String service, String volume, int line, String text) {
-        var loaded = load(Reading.STACKCTL, file(service, volume));
+        var loaded = load(ComposeDialect.STACKCTL, file(service, volume));
         var converted = loaded.file()
-                .map(file -> StackConverter.convert("demo", file, MemoryFiles.of(Map.of()), Reading.STACKCTL));
+                .map(file -> StackConverter.convert("demo", file, MemoryFiles.of(Map.of()), ComposeDialect.STACKCTL));
 
         assertThat(converted.flatMap(StackConverter.Converted::stack)).isEmpty();
         assertThat(converted
@@ -116,11 +116,11 @@ class StandbyExtensionTest {
     void replicasMayHaveAVolumeEachOrShareOneInAProject() {
         String replicas = "deploy: {replicas: 2}";
 
-        assertThat(services(Reading.STACKCTL, file(replicas, "x-standby: {}, name: 'd-{{.Task.Slot}}'"))
+        assertThat(services(ComposeDialect.STACKCTL, file(replicas, "x-standby: {}, name: 'd-{{.Task.Slot}}'"))
                         .getFirst()
                         .labels())
                 .containsKey(DATA);
-        assertThat(services(Reading.PROJECT, file(replicas, "x-standby: {}"))
+        assertThat(services(ComposeDialect.PROJECT, file(replicas, "x-standby: {}"))
                         .getFirst()
                         .labels())
                 .containsKey(DATA);
@@ -128,13 +128,14 @@ class StandbyExtensionTest {
 
     @Test
     void anExportKeepsThePoliciesAndTheLeaseOfAJob() {
-        var services = services(Reading.STACKCTL, FILE);
+        var services = services(ComposeDialect.STACKCTL, FILE);
         var stack = new StackSpec("demo", services, List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
 
-        assertThat(services(Reading.STACKCTL, StackExport.of(stack).file().toString()))
+        assertThat(services(
+                        ComposeDialect.STACKCTL, StackExport.of(stack).file().toString()))
                 .zipSatisfy(services, (exported, original) -> {
                     assertThat(exported.labels()).isEqualTo(original.labels());
-                    assertThat(exported.pace()).isEqualTo(original.pace());
+                    assertThat(exported.timings()).isEqualTo(original.timings());
                 });
     }
 
@@ -143,19 +144,19 @@ class StandbyExtensionTest {
                 .formatted(service, volume);
     }
 
-    private static ComposeLoader.Loaded load(Reading reading, String... texts) {
+    private static ComposeLoader.Loaded load(ComposeDialect dialect, String... texts) {
         var files = new TreeMap<String, String>();
         for (var text : texts) {
             files.put(files.size() + ".yaml", text);
         }
         return ComposeLoader.load(
-                List.copyOf(files.keySet()), Environment.of(Map.of()), MemoryFiles.of(files), reading);
+                List.copyOf(files.keySet()), Environment.of(Map.of()), MemoryFiles.of(files), dialect);
     }
 
-    private static List<ServiceSpec> services(Reading reading, String... texts) {
-        var loaded = load(reading, texts);
+    private static List<ServiceSpec> services(ComposeDialect dialect, String... texts) {
+        var loaded = load(dialect, texts);
         assertThat(loaded.file()).as("%s", loaded.diagnostics().all()).isPresent();
-        return StackConverter.convert("demo", loaded.file().orElseThrow(), MemoryFiles.of(Map.of()), reading)
+        return StackConverter.convert("demo", loaded.file().orElseThrow(), MemoryFiles.of(Map.of()), dialect)
                 .stack()
                 .orElseThrow()
                 .services();

@@ -39,7 +39,7 @@ class TemplateTest {
                 "5$ and ${FOO} | 5 and first",
             })
     void variablesAreReplaced(String text, String expected) {
-        assertThat(Template.interpolate(text, TemplateTest::variable, Reading.DOCKER_STACK))
+        assertThat(Template.interpolate(text, TemplateTest::variable, ComposeDialect.DOCKER_STACK))
                 .isInstanceOfSatisfying(
                         Template.Interpolated.class,
                         replaced -> assertThat(replaced.text()).isEqualTo(expected));
@@ -49,7 +49,7 @@ class TemplateTest {
     @ValueSource(
             strings = {"${", "$}", "${}", "${ }", "${ foo}", "${foo }", "${foo!}", "$", "100$", "$1", "${X:1}", "$(x)"})
     void aDollarThatStartsNothingIsMalformed(String text) {
-        assertThat(Template.interpolate(text, TemplateTest::variable, Reading.DOCKER_STACK))
+        assertThat(Template.interpolate(text, TemplateTest::variable, ComposeDialect.DOCKER_STACK))
                 .isInstanceOf(Template.Malformed.class);
     }
 
@@ -63,7 +63,7 @@ class TemplateTest {
                 "${X?} | X | ''"
             })
     void aRequiredVariableMustHaveAValue(String text, String name, String message) {
-        assertThat(Template.interpolate(text, TemplateTest::variable, Reading.DOCKER_STACK))
+        assertThat(Template.interpolate(text, TemplateTest::variable, ComposeDialect.DOCKER_STACK))
                 .isInstanceOfSatisfying(Template.Missing.class, missing -> {
                     assertThat(missing.name()).isEqualTo(name);
                     assertThat(missing.message()).isEqualTo(message);

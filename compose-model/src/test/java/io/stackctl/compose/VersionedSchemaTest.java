@@ -93,8 +93,8 @@ class VersionedSchemaTest {
     }
 
     private static boolean isRight(Yaml.Mapping file, ComposeVersion version) {
-        return VersionedSchema.of(version, Reading.STACKCTL)
-                .validate(JsonView.of(file, Reading.STACKCTL))
+        return VersionedSchema.of(version, ComposeDialect.STACKCTL)
+                .validate(JsonView.of(file, ComposeDialect.STACKCTL))
                 .isEmpty();
     }
 

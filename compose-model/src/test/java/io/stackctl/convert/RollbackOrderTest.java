@@ -2,10 +2,10 @@ package io.stackctl.convert;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stackctl.compose.ComposeDialect;
 import io.stackctl.compose.ComposeLoader;
 import io.stackctl.compose.Environment;
 import io.stackctl.compose.MemoryFiles;
-import io.stackctl.compose.Reading;
 import io.stackctl.compose.model.ComposeFile;
 import io.stackctl.spec.Rollout;
 import io.stackctl.spec.Rollout.Order;
@@ -28,32 +28,33 @@ class RollbackOrderTest {
     void theOrderIsTheSameInTheSpecTheExportAndTheRequest(String update, String key, Order ours, Order dockers) {
         String yaml = "services: {web: {image: web, deploy: {update_config: {order: %s, delay: 9s}, %s}}}"
                 .formatted(update, key);
-        String exported = StackExport.of(convert(yaml, Reading.STACKCTL).stack().orElseThrow())
+        String exported = StackExport.of(
+                        convert(yaml, ComposeDialect.STACKCTL).stack().orElseThrow())
                 .file();
 
-        for (Reading reading : Reading.values()) {
-            Order expected = reading == Reading.DOCKER_STACK ? dockers : ours;
-            assertThat(rollback(yaml, reading).order()).as("%s", reading).isEqualTo(expected);
-            assertThat(rollback(yaml, reading).delay()).isZero();
-            assertThat(requestedOrder(yaml, reading)).as("request, %s", reading).isEqualTo(expected);
-            assertThat(rollback(exported, reading).order())
-                    .as("export, %s", reading)
+        for (ComposeDialect dialect : ComposeDialect.values()) {
+            Order expected = dialect == ComposeDialect.DOCKER_STACK ? dockers : ours;
+            assertThat(rollback(yaml, dialect).order()).as("%s", dialect).isEqualTo(expected);
+            assertThat(rollback(yaml, dialect).delay()).isZero();
+            assertThat(requestedOrder(yaml, dialect)).as("request, %s", dialect).isEqualTo(expected);
+            assertThat(rollback(exported, dialect).order())
+                    .as("export, %s", dialect)
                     .isEqualTo(ours);
         }
     }
 
-    private static Order requestedOrder(String yaml, Reading reading) {
+    private static Order requestedOrder(String yaml, ComposeDialect dialect) {
         ServiceSpec spec =
-                convert(yaml, reading).stack().orElseThrow().services().getFirst();
-        var service = load(yaml, reading).services().values().iterator().next();
-        String order = ServiceRequest.of(spec, service, name -> name, reading)
+                convert(yaml, dialect).stack().orElseThrow().services().getFirst();
+        var service = load(yaml, dialect).services().values().iterator().next();
+        String order = ServiceRequest.of(spec, service, name -> name, dialect)
                 .at("/RollbackConfig/Order")
                 .asString("");
         return order.equals("start-first") ? Order.START_FIRST : Order.STOP_FIRST;
     }
 
-    private static Rollout rollback(String yaml, Reading reading) {
-        return convert(yaml, reading)
+    private static Rollout rollback(String yaml, ComposeDialect dialect) {
+        return convert(yaml, dialect)
                 .stack()
                 .orElseThrow()
                 .services()
@@ -61,13 +62,13 @@ class RollbackOrderTest {
                 .rollback();
     }
 
-    private static StackConverter.Converted convert(String yaml, Reading reading) {
-        return StackConverter.convert("demo", load(yaml, reading), MemoryFiles.of(Map.of()), reading);
+    private static StackConverter.Converted convert(String yaml, ComposeDialect dialect) {
+        return StackConverter.convert("demo", load(yaml, dialect), MemoryFiles.of(Map.of()), dialect);
     }
 
-    private static ComposeFile load(String yaml, Reading reading) {
+    private static ComposeFile load(String yaml, ComposeDialect dialect) {
         var files = MemoryFiles.of(Map.of("stack.yml", yaml));
-        return ComposeLoader.load(List.of("stack.yml"), Environment.of(Map.of()), files, reading)
+        return ComposeLoader.load(List.of("stack.yml"), Environment.of(Map.of()), files, dialect)
                 .file()
                 .orElseThrow();
     }

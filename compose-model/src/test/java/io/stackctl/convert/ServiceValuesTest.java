@@ -2,10 +2,10 @@ package io.stackctl.convert;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stackctl.compose.ComposeDialect;
 import io.stackctl.compose.ComposeLoader;
 import io.stackctl.compose.Environment;
 import io.stackctl.compose.MemoryFiles;
-import io.stackctl.compose.Reading;
 import io.stackctl.diagnostic.Diagnostic;
 import io.stackctl.plan.FieldChange;
 import io.stackctl.plan.SpecDiff;
@@ -25,8 +25,8 @@ class ServiceValuesTest {
 
     @Test
     void tmpfsOptionsReachTheSpecAndThePlan() {
-        var with = convert("tmpfs: ['/cache:uid=33,gid=33,exec,nosuid']", Reading.PROJECT);
-        var without = convert("tmpfs: [/cache]", Reading.PROJECT);
+        var with = convert("tmpfs: ['/cache:uid=33,gid=33,exec,nosuid']", ComposeDialect.PROJECT);
+        var without = convert("tmpfs: [/cache]", ComposeDialect.PROJECT);
 
         assertThat(with.messages()).isEmpty();
         assertThat(with.spec().container().mounts())
@@ -39,13 +39,13 @@ class ServiceValuesTest {
 
     @Test
     void aTmpfsOptionThatConcernsOtherMountsIsLeftOutWithAWarning() {
-        var result = convert("tmpfs: ['/cache:rbind']", Reading.PROJECT);
+        var result = convert("tmpfs: ['/cache:rbind']", ComposeDialect.PROJECT);
 
         assertThat(result.messages())
                 .extracting(Diagnostic::message)
                 .containsExactly("the tmpfs option `rbind` has no effect");
         assertThat(result.spec())
-                .isEqualTo(convert("tmpfs: [/cache]", Reading.PROJECT).spec());
+                .isEqualTo(convert("tmpfs: [/cache]", ComposeDialect.PROJECT).spec());
     }
 
     @ParameterizedTest
@@ -65,8 +65,8 @@ class ServiceValuesTest {
             dns: ['fd00:0::53']                        | dns: ['fd00::53']
             """)
     void anotherSpellingIsNoChange(String one, String other) {
-        var first = convert(one, Reading.PROJECT).spec();
-        var second = convert(other, Reading.PROJECT).spec();
+        var first = convert(one, ComposeDialect.PROJECT).spec();
+        var second = convert(other, ComposeDialect.PROJECT).spec();
 
         assertThat(first.normalized()).isEqualTo(second.normalized());
         assertThat(SpecDiff.between(first, second).fields()).isEmpty();
@@ -83,22 +83,22 @@ class ServiceValuesTest {
                 "volumes: ['/srv/a:/a:cached']"
             })
     void aKeyThatAsksNothingOfTheUserGetsNoMessage(String setting) {
-        assertThat(convert(setting, Reading.STACKCTL).messages()).isEmpty();
+        assertThat(convert(setting, ComposeDialect.STACKCTL).messages()).isEmpty();
     }
 
     @Test
     void aLinkWhoseAliasIsLostGetsARemedy() {
-        assertThat(convert("links: ['db:database']", Reading.STACKCTL).messages())
+        assertThat(convert("links: ['db:database']", ComposeDialect.STACKCTL).messages())
                 .singleElement()
                 .satisfies(message -> assertThat(message.label().orElseThrow()).contains("`aliases`"));
     }
 
-    private static Result convert(String setting, Reading reading) {
+    private static Result convert(String setting, ComposeDialect dialect) {
         var files = MemoryFiles.of(
                 Map.of("compose.yaml", "services: {app: {image: app, " + setting + "}, db: {image: db}}"));
-        var loaded = ComposeLoader.load(List.of("compose.yaml"), Environment.of(Map.of()), files, reading);
+        var loaded = ComposeLoader.load(List.of("compose.yaml"), Environment.of(Map.of()), files, dialect);
         assertThat(loaded.diagnostics().errors()).isEmpty();
-        var converted = StackConverter.convert("demo", loaded.file().orElseThrow(), files, reading);
+        var converted = StackConverter.convert("demo", loaded.file().orElseThrow(), files, dialect);
         return new Result(
                 converted.stack().orElseThrow().services().getFirst(),
                 loaded.diagnostics().and(converted.diagnostics()).all());

@@ -2,10 +2,10 @@ package io.stackctl.convert;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stackctl.compose.ComposeDialect;
 import io.stackctl.compose.ComposeLoader;
 import io.stackctl.compose.Environment;
 import io.stackctl.compose.MemoryFiles;
-import io.stackctl.compose.Reading;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.PortSpec;
@@ -126,8 +126,8 @@ class StackConverterTest {
     private static StackConverter.Converted convert(String yaml) {
         MemoryFiles files = MemoryFiles.of(Map.of("compose.yaml", yaml, "key.txt", "hunter2"));
         ComposeLoader.Loaded loaded =
-                ComposeLoader.load(List.of("compose.yaml"), Environment.of(Map.of()), files, Reading.STACKCTL);
+                ComposeLoader.load(List.of("compose.yaml"), Environment.of(Map.of()), files, ComposeDialect.STACKCTL);
         assertThat(loaded.diagnostics().errors()).isEmpty();
-        return StackConverter.convert("demo", loaded.file().orElseThrow(), files, Reading.STACKCTL);
+        return StackConverter.convert("demo", loaded.file().orElseThrow(), files, ComposeDialect.STACKCTL);
     }
 }

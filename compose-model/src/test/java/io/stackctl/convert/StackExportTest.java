@@ -2,10 +2,10 @@ package io.stackctl.convert;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stackctl.compose.ComposeDialect;
 import io.stackctl.compose.ComposeLoader;
 import io.stackctl.compose.Environment;
 import io.stackctl.compose.MemoryFiles;
-import io.stackctl.compose.Reading;
 import io.stackctl.option.ContainerOption;
 import io.stackctl.option.NumberOption;
 import io.stackctl.plan.FieldChange;
@@ -212,7 +212,7 @@ class StackExportTest {
                 a.networks(),
                 a.ports(),
                 a.endpointMode(),
-                a.pace(),
+                a.timings(),
                 a.dependencies(),
                 0);
         var services = List.of(unprefixed, before.services().getLast());
@@ -247,10 +247,10 @@ class StackExportTest {
 
     private static StackSpec stack(String yaml) {
         var files = MemoryFiles.of(Map.of("docker-compose.yml", yaml, "key.txt", "k", "site.conf", "c"));
-        var loaded =
-                ComposeLoader.load(List.of("docker-compose.yml"), Environment.of(Map.of()), files, Reading.STACKCTL);
+        var loaded = ComposeLoader.load(
+                List.of("docker-compose.yml"), Environment.of(Map.of()), files, ComposeDialect.STACKCTL);
         assertThat(loaded.diagnostics().errors()).isEmpty();
-        return StackConverter.convert("demo", loaded.file().orElseThrow(), files, Reading.STACKCTL)
+        return StackConverter.convert("demo", loaded.file().orElseThrow(), files, ComposeDialect.STACKCTL)
                 .stack()
                 .orElseThrow();
     }

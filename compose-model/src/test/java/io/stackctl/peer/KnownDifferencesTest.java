@@ -23,10 +23,10 @@ import static io.stackctl.diagnostic.Code.UNSET_VARIABLE;
 import static io.stackctl.diagnostic.Code.WRONG_TYPE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stackctl.compose.ComposeDialect;
 import io.stackctl.compose.ComposeLoader;
 import io.stackctl.compose.Environment;
 import io.stackctl.compose.MemoryFiles;
-import io.stackctl.compose.Reading;
 import io.stackctl.diagnostic.Code;
 import io.stackctl.diagnostic.Diagnostic;
 import java.io.IOException;
@@ -63,8 +63,8 @@ class KnownDifferencesTest {
     @ParameterizedTest
     @MethodSource("differences")
     void anExampleIsReadInBothDirections(Difference one) {
-        assertThat(codes(one, Reading.DOCKER_STACK)).isEqualTo(new TreeSet<>(one.peers()));
-        assertThat(codes(one, Reading.STACKCTL)).isEqualTo(new TreeSet<>(one.ours()));
+        assertThat(codes(one, ComposeDialect.DOCKER_STACK)).isEqualTo(new TreeSet<>(one.peers()));
+        assertThat(codes(one, ComposeDialect.STACKCTL)).isEqualTo(new TreeSet<>(one.ours()));
     }
 
     @Test
@@ -96,14 +96,14 @@ class KnownDifferencesTest {
                 .allSatisfy(name -> assertThat(names).contains(name + ".java"));
     }
 
-    private static Set<Code> codes(Difference one, Reading reading) {
+    private static Set<Code> codes(Difference one, ComposeDialect dialect) {
         Map<String, String> files = new TreeMap<>();
         for (String text : one.yaml().split(NEXT_FILE, -1)) {
             files.put(files.size() + ".yml", text);
         }
         Set<Code> codes = new TreeSet<>();
         ComposeLoader.load(
-                        List.copyOf(files.keySet()), Environment.of(Map.of("B", "b")), MemoryFiles.of(files), reading)
+                        List.copyOf(files.keySet()), Environment.of(Map.of("B", "b")), MemoryFiles.of(files), dialect)
                 .diagnostics()
                 .all()
                 .stream()

@@ -2,11 +2,11 @@ package io.stackctl.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stackctl.compose.ComposeDialect;
 import io.stackctl.compose.ComposeLoader;
 import io.stackctl.compose.ConfigPrinter;
 import io.stackctl.compose.Environment;
 import io.stackctl.compose.MemoryFiles;
-import io.stackctl.compose.Reading;
 import io.stackctl.compose.model.ComposeFile;
 import io.stackctl.convert.EngineRequests;
 import io.stackctl.convert.StackConverter;
@@ -44,8 +44,8 @@ class PeerAnswersTest {
     @MethodSource("cases")
     void configPrintsWhatDockerPrints(PeerCase one) throws IOException {
         MemoryFiles files = MemoryFiles.of(PeerCase.texts());
-        ComposeLoader.Shown shown =
-                ComposeLoader.loadForDisplay(one.files(), ENVIRONMENT, files, true, Reading.DOCKER_STACK);
+        ComposeLoader.MergedFiles shown =
+                ComposeLoader.loadForDisplay(one.files(), ENVIRONMENT, files, true, ComposeDialect.DOCKER_STACK);
         Optional<JsonNode> ours = shown.tree().map(tree -> YAMLMapper.shared().readTree(ConfigPrinter.print(tree)));
 
         assertThat(ours).isEqualTo(respond(one, "config"));
@@ -56,7 +56,7 @@ class PeerAnswersTest {
     @MethodSource("cases")
     void convertPrintsTheRequestsThatDockerSends(PeerCase one) throws IOException {
         MemoryFiles files = MemoryFiles.of(PeerCase.texts());
-        ComposeLoader.Loaded loaded = ComposeLoader.load(one.files(), ENVIRONMENT, files, Reading.DOCKER_STACK);
+        ComposeLoader.Loaded loaded = ComposeLoader.load(one.files(), ENVIRONMENT, files, ComposeDialect.DOCKER_STACK);
         Optional<JsonNode> ours = loaded.file().flatMap(file -> requests(file, files));
 
         assertThat(ours.map(PeerAnswersTest::dense))
@@ -67,7 +67,7 @@ class PeerAnswersTest {
     @MethodSource("cases")
     void whatDockerDeploysHasNoErrorInOurOwnReading(PeerCase one) throws IOException {
         MemoryFiles files = MemoryFiles.of(PeerCase.texts());
-        ComposeLoader.Loaded loaded = ComposeLoader.load(one.files(), ENVIRONMENT, files, Reading.STACKCTL);
+        ComposeLoader.Loaded loaded = ComposeLoader.load(one.files(), ENVIRONMENT, files, ComposeDialect.STACKCTL);
         if (respond(one, "requests").isPresent()) {
             assertThat(loaded.diagnostics().hasErrors())
                     .isEqualTo(REFUSED_BY_A_MANAGER.contains(one.name()) || MISREAD_BY_DOCKER.contains(one.name()));
@@ -86,10 +86,12 @@ class PeerAnswersTest {
     }
 
     private static Optional<JsonNode> requests(ComposeFile file, MemoryFiles files) {
-        StackConverter.Converted converted = StackConverter.convert(PeerCase.STACK, file, files, Reading.DOCKER_STACK);
+        StackConverter.Converted converted =
+                StackConverter.convert(PeerCase.STACK, file, files, ComposeDialect.DOCKER_STACK);
         return converted
                 .stack()
-                .map(_ -> JsonMapper.shared().readTree(EngineRequests.print(converted, file, Reading.DOCKER_STACK)));
+                .map(_ -> JsonMapper.shared()
+                        .readTree(EngineRequests.print(converted, file, ComposeDialect.DOCKER_STACK)));
     }
 
     private static JsonNode answers() {

@@ -7,7 +7,7 @@ import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.LocalVolume.Restore;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Task;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import io.stackctl.storage.VolumeRemedies;
 import io.stackctl.volume.VolumeMount;
 import io.stackctl.volume.VolumeReasons;
@@ -172,12 +172,12 @@ public record RecoveryPlan(List<Change> changes, List<String> warnings) {
         return saved.services()
                 .values()
                 .filter(service -> saved.specs().contains(service.spec()) && !VolumeMount.isOneOff(saved.spec(service)))
-                .flatMap(service -> Place.all(saved.tasks().of(service.id())).stream())
-                .filter(place -> place.occupants().stream().anyMatch(Task::alive)
-                        && place.tasks().stream()
+                .flatMap(service -> SlotTasks.all(saved.tasks().of(service.id())).stream())
+                .filter(slotTasks -> slotTasks.occupants().stream().anyMatch(Task::alive)
+                        && slotTasks.tasks().stream()
                                 .filter(Task::alive)
                                 .allMatch(task -> task.node().stream().allMatch(lost)))
-                .flatMap(place -> place.tasks().stream())
+                .flatMap(slotTasks -> slotTasks.tasks().stream())
                 .<Change>map(task -> new Change.RemoveTask(task.key()))
                 .toList();
     }

@@ -7,7 +7,7 @@ import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.WaitReason;
 import io.stackctl.rollout.ServiceVerdict;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import io.stackctl.schedule.Slots;
 import io.stackctl.volume.VolumeOperations;
 import java.time.Instant;
@@ -18,28 +18,28 @@ import java.util.Optional;
 /**
  * The slots of a service that must be up after some of its volume copies were restored.
  *
- * @param places empty if no task is expected
+ * @param tasksBySlot empty if no task is expected
  * @param otherWait why a replica waits whose data was not restored
  */
-public record RestoredService(List<Place> places, Optional<String> otherWait) {
+public record RestoredService(List<SlotTasks> tasksBySlot, Optional<String> otherWait) {
     /** Slots that are down for another reason count only if the service has no others. */
     public static RestoredService of(
             ClusterState state, Service service, List<VolumeCopy> restored, Instant restoredAt) {
-        List<Place> all = Place.all(state.tasks().of(service.id()));
-        var affected = new ArrayList<Place>();
-        var others = new ArrayList<Place>();
+        List<SlotTasks> all = SlotTasks.all(state.tasks().of(service.id()));
+        var affected = new ArrayList<SlotTasks>();
+        var others = new ArrayList<SlotTasks>();
         Optional<String> otherWait = Optional.empty();
-        for (Place place :
+        for (SlotTasks slotTasks :
                 Slots.of(service, state.spec(service), all, state.nodes()).kept()) {
-            Task task = ServiceVerdict.currentTask(place);
+            Task task = ServiceVerdict.currentTask(slotTasks);
             if (!task.occupiesSlot()) {
                 if (task.phase().failure()) {
-                    (task.status().at().isAfter(restoredAt) ? affected : others).add(place);
+                    (task.status().at().isAfter(restoredAt) ? affected : others).add(slotTasks);
                 }
             } else if (isAffected(state, service, task, restored)) {
-                affected.add(place);
+                affected.add(slotTasks);
             } else {
-                others.add(place);
+                others.add(slotTasks);
                 otherWait = otherWait.or(task::volumeWait);
             }
         }

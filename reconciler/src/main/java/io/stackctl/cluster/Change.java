@@ -75,10 +75,10 @@ public sealed interface Change {
 
     record RemoveFormerVirtualIps(ServiceId service) implements Change {}
 
-    record PutAnswer(RequestId request, Answered answered) implements Change {}
+    record PutAnswer(RequestId request, RequestResult answered) implements Change {}
 
     /** Removes the request results recorded up to and including a revision. */
-    record RemoveAnswers(Revision through) implements Change {}
+    record RemoveRequestResults(Revision through) implements Change {}
 
     /**
      * Changes no state. It produces an event that records who accessed a task's container and how, for example {@code

@@ -33,7 +33,7 @@ public record ClusterState(
         Table<SecretId, StoredSecret> secrets,
         Table<ConfigId, StoredConfig> configs,
         Table<ServiceId, ServiceLogins> logins,
-        Answers requests,
+        RequestResults requests,
         Optional<Trust> trust,
         Table<Workload, Quarantine> quarantines,
         Table<String, LocalVolume> volumes,
@@ -62,7 +62,7 @@ public record ClusterState(
             Table.empty(),
             Table.empty(),
             Table.empty(),
-            Answers.NONE,
+            RequestResults.NONE,
             Optional.empty(),
             Table.empty(),
             Table.empty(),
@@ -86,7 +86,7 @@ public record ClusterState(
         }
         var next = revision.next();
         var state = with(transaction.changes());
-        var results = state.requests.with(transaction.answers(), new Answered(next, transaction.at()));
+        var results = state.requests.with(transaction.answers(), new RequestResult(next, transaction.at()));
         return new Applied.Ok(state.withRevision(next, transaction.at(), results));
     }
 
@@ -142,7 +142,7 @@ public record ClusterState(
             case Change.RemoveLogins(var id) -> copy.logins(logins.without(id)).build();
             case Change.PutAnswer(var request, var result) ->
                 copy.requests(requests.with(List.of(request), result)).build();
-            case Change.RemoveAnswers(var through) ->
+            case Change.RemoveRequestResults(var through) ->
                 copy.requests(requests.after(through)).build();
             case Change.PutQuarantine(var quarantine) ->
                 copy.quarantines(quarantines.with(quarantine.workload(), quarantine))
@@ -226,7 +226,7 @@ public record ClusterState(
         return withRevision(restored, time, requests);
     }
 
-    private ClusterState withRevision(Revision newRevision, Instant time, Answers results) {
+    private ClusterState withRevision(Revision newRevision, Instant time, RequestResults results) {
         return ClusterStateCopy.of(this)
                 .revision(newRevision)
                 .at(time)

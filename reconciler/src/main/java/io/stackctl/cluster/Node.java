@@ -97,7 +97,7 @@ public record Node(
      * @param address where other nodes reach the node
      * @param backBy the time until which the managers wait for a daemon that announced a restart, or, if the node is
      *     down, until which failovers wait because its host still responds; empty once it has reconnected
-     * @param sync internal; use {@link Lag#of}
+     * @param sync internal; use {@link SyncLag#of}
      */
     public record NodeStatus(State state, String message, String address, Optional<Instant> backBy, SyncState sync) {
         /** Creates a status whose sync state is the one that {@code message} stood for before log format 9. */
@@ -113,7 +113,7 @@ public record Node(
         public static NodeStatus ready(String address, SyncState sync) {
             String message = sync == SyncState.SHUTTING_DOWN
                     ? "its host is shutting down"
-                    : Lag.of(sync).message();
+                    : SyncLag.of(sync).message();
             return new NodeStatus(State.READY, message, address, Optional.empty(), sync);
         }
     }

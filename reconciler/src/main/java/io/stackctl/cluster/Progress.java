@@ -17,7 +17,12 @@ public sealed interface Progress extends RollbackPredicates {
      * @param cause the cause of a rollback; empty for any other rollout
      * @param slots the number of slots that the rollout covers, for the failure ratio
      */
-    record Rolling(Direction direction, Instant startedAt, Birth startPosition, Optional<RolloutCause> cause, int slots)
+    record Rolling(
+            Direction direction,
+            Instant startedAt,
+            CreationOrder startPosition,
+            Optional<RolloutCause> cause,
+            int slots)
             implements Progress {
 
         /** The status message of a rollback. */

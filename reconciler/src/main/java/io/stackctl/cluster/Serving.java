@@ -25,7 +25,7 @@ public sealed interface Serving {
      * The task has been serving since revision {@code since}. Every node that has applied that revision sends traffic
      * to it.
      */
-    record In(Revision since) implements Serving {}
+    record InRotation(Revision since) implements Serving {}
 
     /**
      * The task was taken out of service at revision {@code since}. This takes full effect when every node has applied
@@ -43,8 +43,8 @@ public sealed interface Serving {
     record Draining(Instant until, Desired end) implements Serving {}
 
     /** No traffic reaches the task. Only in this state may it be stopped. */
-    record Out() implements Serving {}
+    record OutOfRotation() implements Serving {}
 
     Serving PENDING = new Pending(Revision.ZERO);
-    Serving OUT = new Out();
+    Serving OUT = new OutOfRotation();
 }

@@ -38,7 +38,7 @@ public record StackRevision(
         List<ConfigId> configs,
         Result result,
         Optional<OnFailure> onFailure,
-        Optional<Rest> rest,
+        Optional<PendingDeploy> rest,
         String caller,
         Optional<Instant> deadline,
         RevisionOrigin origin,
@@ -47,8 +47,8 @@ public record StackRevision(
      * How the services are updated after the pre-deploy commands. {@code canary} is the canary size; empty to update
      * all tasks.
      */
-    public record Rest(Optional<CanarySize> canary, List<String> leftSchedules) {
-        public Rest {
+    public record PendingDeploy(Optional<CanarySize> canary, List<String> leftSchedules) {
+        public PendingDeploy {
             leftSchedules = List.copyOf(leftSchedules);
         }
     }
@@ -116,7 +116,7 @@ public record StackRevision(
     }
 
     /** Sets or clears the part of the deploy that waits for pre-deploy commands. */
-    public StackRevision withRest(Optional<Rest> other) {
+    public StackRevision withRest(Optional<PendingDeploy> other) {
         return StackRevisionCopy.of(this).rest(other).build();
     }
 }

@@ -30,7 +30,7 @@ public record Task(
         Desired desired,
         Status status,
         Serving serving,
-        Birth creationOrder,
+        CreationOrder creationOrder,
         Instant createdAt,
         Optional<TaskId> after,
         Instant notBefore,
@@ -58,7 +58,7 @@ public record Task(
             Desired desired,
             Status status,
             Serving serving,
-            Birth creationOrder,
+            CreationOrder creationOrder,
             Instant createdAt,
             Optional<TaskId> after,
             Instant notBefore,
@@ -119,7 +119,7 @@ public record Task(
     public boolean isTerminating() {
         return switch (serving) {
             case Serving.Leaving _, Serving.Draining _ -> true;
-            case Serving.Pending _, Serving.In _, Serving.Out _ -> false;
+            case Serving.Pending _, Serving.InRotation _, Serving.OutOfRotation _ -> false;
         };
     }
 

@@ -2,7 +2,6 @@ package io.stackctl.event;
 
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
-import io.stackctl.cluster.Lag;
 import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
@@ -11,6 +10,7 @@ import io.stackctl.cluster.Quarantine;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.StackId;
+import io.stackctl.cluster.SyncLag;
 import io.stackctl.cluster.Transaction;
 import io.stackctl.cluster.Workload;
 import io.stackctl.cluster.standby.StandbyState;
@@ -129,7 +129,7 @@ public final class ClusterEvents {
                     Change.PutFormerVirtualIps _,
                     Change.RemoveFormerVirtualIps _,
                     Change.PutAnswer _,
-                    Change.RemoveAnswers _ -> {
+                    Change.RemoveRequestResults _ -> {
                 // These changes are covered by other events or are of no interest to users.
             }
         }
@@ -249,9 +249,9 @@ public final class ClusterEvents {
         }
         var old = previous.get();
         if (old.status().state() != node.status().state()) {
-            emit(node, lowerCase(node.status().state()), Lag.statusMessage(node));
-        } else if (Lag.of(old) != Lag.of(node)) {
-            var message = Lag.statusMessage(node);
+            emit(node, lowerCase(node.status().state()), SyncLag.statusMessage(node));
+        } else if (SyncLag.of(old) != SyncLag.of(node)) {
+            var message = SyncLag.statusMessage(node);
             emit(node, "update", message.isEmpty() ? "back in sync" : message);
         }
         if (old.role() != node.role()) {

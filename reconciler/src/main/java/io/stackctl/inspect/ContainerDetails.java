@@ -5,6 +5,7 @@ import static io.stackctl.template.Shape.Struct.EMPTY;
 import io.stackctl.option.NumberOption;
 import io.stackctl.option.TmpfsLabels;
 import io.stackctl.spec.Command;
+import io.stackctl.spec.ContainerDns;
 import io.stackctl.spec.ContainerSpec;
 import io.stackctl.spec.Defaults;
 import io.stackctl.spec.FileReference;
@@ -14,7 +15,6 @@ import io.stackctl.spec.MountSpec.Bind;
 import io.stackctl.spec.MountSpec.Driver;
 import io.stackctl.spec.MountSpec.Tmpfs;
 import io.stackctl.spec.MountSpec.Volume;
-import io.stackctl.spec.Naming;
 import io.stackctl.spec.Privileges;
 import io.stackctl.spec.Privileges.Ulimit;
 import io.stackctl.template.Shape;
@@ -36,19 +36,19 @@ public final class ContainerDetails {
             .flag("OpenStdin", Command::openStdin)
             .value("Init", Shape.Scalar.FLAG, command -> command.init().map(Value::of));
 
-    private static final JsonType<Naming> DNS = new JsonType<Naming>()
-            .texts("Nameservers", Naming::validServers)
-            .texts("Search", Naming::search)
-            .texts("Options", Naming::options);
+    private static final JsonType<ContainerDns> DNS = new JsonType<ContainerDns>()
+            .texts("Nameservers", ContainerDns::validServers)
+            .texts("Search", ContainerDns::search)
+            .texts("Options", ContainerDns::options);
 
-    private static final JsonType<Naming> NAMING = new JsonType<Naming>()
-            .optionalText("Hostname", Naming::hostname)
+    private static final JsonType<ContainerDns> NAMING = new JsonType<ContainerDns>()
+            .optionalText("Hostname", ContainerDns::hostname)
             .texts(
                     "Hosts",
-                    naming -> naming.hosts().stream()
+                    dns -> dns.hosts().stream()
                             .map(host -> host.address() + " " + host.name())
                             .toList())
-            .object("DNSConfig", DNS, naming -> naming);
+            .object("DNSConfig", DNS, dns -> dns);
 
     private static final JsonType<Healthcheck> HEALTHCHECK = new JsonType<Healthcheck>()
             .texts("Test", Healthcheck::test)
@@ -118,7 +118,7 @@ public final class ContainerDetails {
             .text("Image", view -> view.container().image())
             .pairs("Labels", view -> TmpfsLabels.allLabels(view.container()))
             .inline(COMMAND, view -> view.container().command())
-            .inline(NAMING, view -> view.container().naming())
+            .inline(NAMING, view -> view.container().dns())
             .optionalText("StopSignal", view -> view.container().stopSignal())
             .duration(
                     "StopGracePeriod",

@@ -1,8 +1,8 @@
 package io.stackctl.inspect;
 
 import io.stackctl.cluster.DataPath;
-import io.stackctl.cluster.Lag;
 import io.stackctl.cluster.Node;
+import io.stackctl.cluster.SyncLag;
 import io.stackctl.template.Value;
 import java.util.Locale;
 import java.util.Optional;
@@ -37,7 +37,7 @@ public final class NodeDetails {
                         "Status",
                         new Fields()
                                 .text("State", lower(node.status().state()))
-                                .text("Message", Lag.statusMessage(node))
+                                .text("Message", SyncLag.statusMessage(node))
                                 .put("Addr", Value.of(host(node.status().address()))));
         manager.ifPresent(status -> fields.object(
                 "ManagerStatus",

@@ -92,7 +92,7 @@ public final class ServingHistory implements Consumer<ClusterState> {
 
     /** The last task of a service stays in the load balancers when its node is lost, but answers nothing. */
     static boolean serves(ClusterState state, Task task) {
-        return task.serving() instanceof Serving.In
+        return task.serving() instanceof Serving.InRotation
                 && task.alive()
                 && task.node()
                         .flatMap(state.nodes()::get)

@@ -20,7 +20,7 @@ final class TraefikRouting {
         if (!isRouted(old.spec()) || !isRouted(next.spec())) {
             return Optional.empty();
         }
-        if (next.spec().pace().drain().compareTo(REFRESH) > 0
+        if (next.spec().timings().drain().compareTo(REFRESH) > 0
                 || (usesVirtualIp(old.spec()) && usesVirtualIp(next.spec()))) {
             return Optional.empty();
         }

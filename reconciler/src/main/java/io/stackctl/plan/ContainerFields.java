@@ -2,13 +2,13 @@ package io.stackctl.plan;
 
 import io.stackctl.option.ContainerOption;
 import io.stackctl.spec.Command;
+import io.stackctl.spec.ContainerDns;
 import io.stackctl.spec.ContainerSpec;
 import io.stackctl.spec.DeviceRequest;
 import io.stackctl.spec.FileReference;
 import io.stackctl.spec.Healthcheck;
 import io.stackctl.spec.Hooks;
 import io.stackctl.spec.MountSpec;
-import io.stackctl.spec.Naming;
 import io.stackctl.spec.NodeAccess;
 import io.stackctl.spec.Privileges;
 import io.stackctl.spec.archive.ArchiveConfigs;
@@ -27,7 +27,7 @@ final class ContainerFields {
                 .addReplacingTasks("stop_signal", container.stopSignal())
                 .addReplacingTasks("stop_grace_period", Fields.duration(container.stopGrace()));
         command(fields, container.command());
-        naming(fields, container.naming());
+        dns(fields, container.dns());
         container.mounts().forEach(mount -> fields.addReplacingTasks("volumes " + mount.target(), mount(mount)));
         for (MountSpec mount : container.mounts()) {
             if (mount instanceof MountSpec.Tmpfs tmpfs) {
@@ -99,13 +99,13 @@ final class ContainerFields {
                 + (request.options().isEmpty() ? "" : " options " + request.options());
     }
 
-    private static void naming(Fields fields, Naming naming) {
-        fields.addReplacingTasks("hostname", naming.hostname())
-                .addReplacingTasks("domainname", naming.domain())
-                .addReplacingTasks("dns", Fields.list(naming.servers()))
-                .addReplacingTasks("dns_search", Fields.list(naming.search()))
-                .addReplacingTasks("dns_opt", Fields.list(naming.options()));
-        naming.hosts().forEach(host -> fields.addReplacingTasks("extra_hosts " + host.name(), host.address()));
+    private static void dns(Fields fields, ContainerDns dns) {
+        fields.addReplacingTasks("hostname", dns.hostname())
+                .addReplacingTasks("domainname", dns.domain())
+                .addReplacingTasks("dns", Fields.list(dns.servers()))
+                .addReplacingTasks("dns_search", Fields.list(dns.search()))
+                .addReplacingTasks("dns_opt", Fields.list(dns.options()));
+        dns.hosts().forEach(host -> fields.addReplacingTasks("extra_hosts " + host.name(), host.address()));
     }
 
     private static String file(FileReference file) {

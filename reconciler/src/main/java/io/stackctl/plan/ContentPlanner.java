@@ -209,7 +209,7 @@ final class ContentPlanner {
             // The object itself is deleted once no task or retained revision needs it.
             draft.steps.add(new PlanStep.Remove(row.subject(), 0, PlanStep.Remove.Reason.PRUNED));
         } else {
-            draft.steps.add(new PlanStep.Keep(row.subject(), PlanStep.Keep.Reason.LEFT_FILE));
+            draft.steps.add(new PlanStep.Keep(row.subject(), PlanStep.Keep.Reason.NOT_IN_FILES));
             addToRevision(row.id());
         }
     }

@@ -4,7 +4,7 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.format.Feature;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import io.stackctl.schedule.Slots;
 import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.ServiceSpec;
@@ -30,9 +30,9 @@ final class DiscardedVolumes {
                 .allMatch(task -> task.status().anonymousVolumes().isEmpty())) {
             return List.of();
         }
-        var surplus =
-                new TreeSet<>(Slots.of(wanted, Place.all(state.tasks().of(live.id())), state.nodes()).surplus().stream()
-                        .map(Place::slot)
+        var surplus = new TreeSet<>(
+                Slots.of(wanted, SlotTasks.all(state.tasks().of(live.id())), state.nodes()).surplus().stream()
+                        .map(SlotTasks::slot)
                         .toList());
         int generation = AnonymousVolumes.generation(wanted);
         var persistentPaths = AnonymousVolumes.paths(wanted);
@@ -61,8 +61,8 @@ final class DiscardedVolumes {
             return List.of();
         }
         var nodes = new TreeMap<String, SortedSet<String>>();
-        Place.all(state.tasks().of(live.id())).stream()
-                .flatMap(place -> Stream.concat(place.occupants().stream(), place.finalAttempt().stream()))
+        SlotTasks.all(state.tasks().of(live.id())).stream()
+                .flatMap(slotTasks -> Stream.concat(slotTasks.occupants().stream(), slotTasks.finalAttempt().stream()))
                 .forEach(task -> task.status().anonymousVolumes().forEach((path, name) -> {
                     if (AnonymousVolumes.isEngineName(name)
                             && !(keptByNodes && keepsData(state, task))

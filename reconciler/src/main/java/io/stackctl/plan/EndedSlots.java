@@ -7,7 +7,7 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Slot;
 import io.stackctl.rollout.RestartRules;
 import io.stackctl.rollout.SlotUpdates;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import io.stackctl.schedule.Slots;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.project.ProjectLifecycle;
@@ -25,10 +25,10 @@ final class EndedSlots {
         if (!ProjectLifecycle.applies(spec) || service.stopped()) {
             return 0;
         }
-        var slots = Slots.of(service, spec, Place.all(state.tasks().of(service.id())), state.nodes());
+        var slots = Slots.of(service, spec, SlotTasks.all(state.tasks().of(service.id())), state.nodes());
         return (int) slots.kept().stream()
-                .filter(place -> RestartRules.isIdleSince(place, when))
-                .filter(place -> !(place.slot() instanceof Slot.OnNode(var node))
+                .filter(slotTasks -> RestartRules.isIdleSince(slotTasks, when))
+                .filter(slotTasks -> !(slotTasks.slot() instanceof Slot.OnNode(var node))
                         || state.nodes().get(node).filter(Node::takesNewTasks).isPresent())
                 .count();
     }
@@ -40,10 +40,10 @@ final class EndedSlots {
                 || service.progress().isUnfinishedRollback()) {
             return 0;
         }
-        var slots = Slots.of(service, spec, Place.all(state.tasks().of(service.id())), state.nodes());
+        var slots = Slots.of(service, spec, SlotTasks.all(state.tasks().of(service.id())), state.nodes());
         return (int) slots.kept().stream()
-                .filter(place -> SlotUpdates.awaitsRetry(state, spec, place, when))
-                .filter(place -> place.isOccupied() || !ProjectLifecycle.applies(spec))
+                .filter(slotTasks -> SlotUpdates.awaitsRetry(state, spec, slotTasks, when))
+                .filter(slotTasks -> slotTasks.isOccupied() || !ProjectLifecycle.applies(spec))
                 .count();
     }
 }

@@ -9,7 +9,7 @@ import io.stackctl.release.Release;
 import io.stackctl.rollout.RestartRules;
 import io.stackctl.rollout.SlotHealth;
 import io.stackctl.rollout.Thresholds;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import io.stackctl.spec.ServiceSpec;
 import java.time.Instant;
 import java.util.List;
@@ -35,31 +35,31 @@ final class FailingTasks {
     }
 
     private List<Task> find() {
-        List<Place> places = Place.all(state.tasks().of(service.id())).stream()
-                .filter(Place::inUse)
+        List<SlotTasks> tasksBySlot = SlotTasks.all(state.tasks().of(service.id())).stream()
+                .filter(SlotTasks::inUse)
                 .toList();
         if (service.stopped()
                 || !SlotHealth.isLongRunning(spec)
-                || places.stream().anyMatch(this::works)) {
+                || tasksBySlot.stream().anyMatch(this::works)) {
             return List.of();
         }
-        return places.stream()
-                .flatMap(place -> failingTask(place).stream())
+        return tasksBySlot.stream()
+                .flatMap(slotTasks -> failingTask(slotTasks).stream())
                 .filter(this::isOnReadyNode)
                 .toList();
     }
 
-    private boolean works(Place place) {
-        return place.occupants().stream()
+    private boolean works(SlotTasks slotTasks) {
+        return slotTasks.occupants().stream()
                 .anyMatch(task -> task.phase() == Phase.RUNNING
                         && !task.status().unhealthy()
                         && !task.status().processExited()
-                        && !isInCrashLoop(place, task));
+                        && !isInCrashLoop(slotTasks, task));
     }
 
     /** A task without a health check counts as running between its crashes. */
-    private boolean isInCrashLoop(Place place, Task task) {
-        return hasCrashedRepeatedly(task) && SlotHealth.isOnProbation(spec, place, task, now);
+    private boolean isInCrashLoop(SlotTasks slotTasks, Task task) {
+        return hasCrashedRepeatedly(task) && SlotHealth.isOnProbation(spec, slotTasks, task, now);
     }
 
     /** One crash is enough if it has failed the rollout. */
@@ -68,8 +68,8 @@ final class FailingTasks {
                 || Release.failure(service).isPresent();
     }
 
-    private Optional<Task> failingTask(Place place) {
-        Task task = place.finalAttempt().orElse(place.newest());
+    private Optional<Task> failingTask(SlotTasks slotTasks) {
+        Task task = slotTasks.finalAttempt().orElse(slotTasks.newest());
         if (RestartRules.isStoppedByClient(task)) {
             return Optional.empty();
         }
@@ -79,7 +79,9 @@ final class FailingTasks {
             return Optional.of(task);
         }
         boolean followsFailure = task.alive() && task.attempts().consecutive() > 0;
-        return followsFailure ? Optional.of(SlotHealth.previousExit(place, task).orElse(task)) : Optional.empty();
+        return followsFailure
+                ? Optional.of(SlotHealth.previousExit(slotTasks, task).orElse(task))
+                : Optional.empty();
     }
 
     private boolean isOnReadyNode(Task task) {

@@ -27,7 +27,8 @@ final class LeftoverWriterCheck {
 
     static void check(PlanDraft draft) {
         var leftovers = draft.steps.stream()
-                .filter(step -> step instanceof PlanStep.Keep keep && keep.reason() == PlanStep.Keep.Reason.LEFT_FILE)
+                .filter(step ->
+                        step instanceof PlanStep.Keep keep && keep.reason() == PlanStep.Keep.Reason.NOT_IN_FILES)
                 .filter(step -> step.subject().kind() == ObjectKind.SERVICE)
                 .map(step -> step.subject().name())
                 .collect(Collectors.toCollection(TreeSet::new));

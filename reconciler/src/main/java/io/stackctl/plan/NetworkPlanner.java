@@ -129,7 +129,7 @@ final class NetworkPlanner {
             draft.steps.add(new PlanStep.Remove(subject, 0, PlanStep.Remove.Reason.PRUNED));
         } else {
             draft.networks.add(network.id());
-            draft.steps.add(new PlanStep.Keep(subject, PlanStep.Keep.Reason.LEFT_FILE));
+            draft.steps.add(new PlanStep.Keep(subject, PlanStep.Keep.Reason.NOT_IN_FILES));
         }
     }
 }

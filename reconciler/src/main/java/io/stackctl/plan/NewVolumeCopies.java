@@ -4,7 +4,7 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Limits;
 import io.stackctl.cluster.Slot;
 import io.stackctl.schedule.NodeLoads;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import io.stackctl.spec.project.Colocation;
 import io.stackctl.volume.VolumeMount;
 import io.stackctl.volume.VolumeScheduler;
@@ -30,7 +30,7 @@ final class NewVolumeCopies {
         }
         var loads = NodeLoads.of(after, draft.context().now());
         changed.forEach(planned -> loads.discountDeparting(
-                planned.after(), Place.all(after.tasks().of(planned.after().id()))));
+                planned.after(), SlotTasks.all(after.tasks().of(planned.after().id()))));
         var scheduler = new VolumeScheduler(after);
         ClusterState placed = after;
         for (PlannedService planned : withVolumes) {

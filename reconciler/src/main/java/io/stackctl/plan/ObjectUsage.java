@@ -4,7 +4,7 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackId;
-import io.stackctl.release.Claims;
+import io.stackctl.release.ReservedSpecs;
 import io.stackctl.spec.ContentVersion;
 import io.stackctl.spec.ServiceSpec;
 import java.util.List;
@@ -63,10 +63,10 @@ final class ObjectUsage {
                 .values()
                 .filter(service -> includesService.test(service)
                         && relevant.test(service)
-                        && Claims.of(state, service).anyMatch(uses))
+                        && ReservedSpecs.of(state, service).anyMatch(uses))
                 .map(Service::name)
                 .toList();
-        var reserved = Claims.reserved(state)
+        var reserved = ReservedSpecs.reserved(state)
                 .filter(claim -> includesStack.test(claim.stack())
                         && uses.test(claim.spec())
                         && !running.contains(claim.spec().name()))

@@ -36,7 +36,7 @@ public sealed interface PlanStep {
         public enum Reason {
             UNCHANGED,
             /** The object is no longer in the compose files, but pruning was not requested. */
-            LEFT_FILE
+            NOT_IN_FILES
         }
     }
 

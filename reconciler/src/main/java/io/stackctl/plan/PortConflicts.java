@@ -91,7 +91,7 @@ final class PortConflicts {
     private boolean isLeftover(Service holder) {
         return draft.steps.stream()
                 .anyMatch(step -> step instanceof PlanStep.Keep(var subject, var reason)
-                        && reason == PlanStep.Keep.Reason.LEFT_FILE
+                        && reason == PlanStep.Keep.Reason.NOT_IN_FILES
                         && subject.equals(Subject.of(holder)));
     }
 }

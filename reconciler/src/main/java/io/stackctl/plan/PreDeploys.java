@@ -5,8 +5,8 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
-import io.stackctl.release.Claims;
 import io.stackctl.release.Release;
+import io.stackctl.release.ReservedSpecs;
 import io.stackctl.spec.DnsName;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.RunOnce;
@@ -50,10 +50,10 @@ final class PreDeploys {
     /**
      * Returns the service update to perform after the pre-deploy commands, or empty if there are no commands to run.
      */
-    Optional<StackRevision.Rest> deferredUpdate() {
+    Optional<StackRevision.PendingDeploy> deferredUpdate() {
         return servicesWithCommands.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new StackRevision.Rest(
+                : Optional.of(new StackRevision.PendingDeploy(
                         draft.options().canary(),
                         LeftSchedules.of(draft).stream().map(Service::name).toList()));
     }
@@ -84,7 +84,7 @@ final class PreDeploys {
     private List<Change> jobs(Release release) {
         var taken = new TreeSet<String>();
         Owners.services(release.cluster()).forEach(service -> taken.add(service.name()));
-        Claims.reserved(release.cluster())
+        ReservedSpecs.reserved(release.cluster())
                 .forEach(claim -> taken.add(claim.spec().name()));
         SortedSet<String> repairs = planRepairs(release);
         var dependencies = new PreDeployDependencies(release, repairs);

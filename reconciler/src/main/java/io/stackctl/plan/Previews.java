@@ -10,9 +10,9 @@ import io.stackctl.cluster.TaskId;
 import io.stackctl.cluster.TaskKey;
 import io.stackctl.schedule.Group;
 import io.stackctl.schedule.NodeLoads;
-import io.stackctl.schedule.Place;
 import io.stackctl.schedule.Placements;
 import io.stackctl.schedule.Scheduler;
+import io.stackctl.schedule.SlotTasks;
 import io.stackctl.spec.Rollout;
 import io.stackctl.spec.project.Colocation;
 import io.stackctl.volume.VolumeMount;
@@ -78,7 +78,7 @@ final class Previews {
             if (planned.changesVersion()) {
                 loads.discountDeparting(
                         planned.after(),
-                        Place.all(after.tasks().of(planned.after().id())));
+                        SlotTasks.all(after.tasks().of(planned.after().id())));
             }
         }
         for (var planned : draft.planned) {

@@ -1,7 +1,7 @@
 package io.stackctl.plan;
 
-import io.stackctl.cluster.Birth;
 import io.stackctl.cluster.Change;
+import io.stackctl.cluster.CreationOrder;
 import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Ids;
 import io.stackctl.cluster.Service;
@@ -11,8 +11,8 @@ import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.reason.RevisionOrigin;
 import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.cluster.reason.TaskError;
-import io.stackctl.release.Claims;
 import io.stackctl.release.Release;
+import io.stackctl.release.ReservedSpecs;
 import io.stackctl.storage.WrittenStorage;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -66,7 +66,7 @@ public final class ReleaseCancellation {
                 release.stack(), revision.with(StackRevision.Result.FAILED).withRest(Optional.empty()));
         var changes = new ArrayList<Change>();
         release.jobs()
-                .filter(job -> !Claims.isFinishedJob(job)
+                .filter(job -> !ReservedSpecs.isFinishedJob(job)
                         && release.cluster()
                                 .tasks()
                                 .of(job.id())
@@ -84,7 +84,7 @@ public final class ReleaseCancellation {
         var draft = PlanDraft.ofRevision(release.cluster(), stack, new DeployOptions(false, true), context);
         restore(
                 new RevisionPlanner(
-                        draft, new Birth(release.cluster().revision().next(), 0)),
+                        draft, new CreationOrder(release.cluster().revision().next(), 0)),
                 release,
                 stack,
                 base.get());

@@ -1,8 +1,8 @@
 package io.stackctl.plan;
 
-import io.stackctl.cluster.Birth;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.CreationOrder;
 import io.stackctl.cluster.Ids;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
@@ -57,7 +57,7 @@ public final class ReleaseUndo {
      * Plans the automatic rollback of a failed release. The stack must have a settled revision to return to. As in a
      * detached deploy, tasks that cannot be placed stay pending.
      */
-    public static Planned automatic(Release release, Instant now, Ids ids, Birth born) {
+    public static Planned automatic(Release release, Instant now, Ids ids, CreationOrder born) {
         long failed = release.revision().number();
         long target = release.rollbackTarget().orElseThrow().number();
         Optional<ServiceFailure> failure = latestFailure(release);

@@ -1,7 +1,7 @@
 package io.stackctl.plan;
 
 import io.stackctl.cluster.Service;
-import io.stackctl.release.Claims;
+import io.stackctl.release.ReservedSpecs;
 import java.util.List;
 
 /** Refuses a name or a published port that an unfinished release of a stack has reserved. */
@@ -9,7 +9,7 @@ final class ReservationCheck {
     private ReservationCheck() {}
 
     static void check(PlanDraft draft) {
-        Claims.reserved(draft.state())
+        ReservedSpecs.reserved(draft.state())
                 // Ignore the stack's own reservations: a plan for the whole stack replaces that stack's release.
                 .filter(claim -> !(draft.isStackPlan() && claim.stack().id().equals(draft.stackId())))
                 .forEach(claim -> draft.planned.stream()
@@ -18,7 +18,7 @@ final class ReservationCheck {
                         .forEach(planned -> check(draft, planned, claim)));
     }
 
-    private static void check(PlanDraft draft, PlannedService planned, Claims.Reservation claim) {
+    private static void check(PlanDraft draft, PlannedService planned, ReservedSpecs.Reservation claim) {
         if (planned.before().isEmpty()
                 && planned.spec().name().equals(claim.spec().name())) {
             draft.refusals.add(reserved("the name \"" + claim.spec().name() + "\"", claim));
@@ -32,7 +32,7 @@ final class ReservationCheck {
                         draft.refusals.add(reserved("port " + port.published().orElseThrow(), claim)));
     }
 
-    private static Refusal reserved(String resource, Claims.Reservation claim) {
+    private static Refusal reserved(String resource, ReservedSpecs.Reservation claim) {
         return new Refusal.Reserved(resource, claim.spec().name(), claim.stack().name(), claim.revision());
     }
 }

@@ -15,13 +15,13 @@ public sealed interface Restoration {
     String shortName();
 
     /** The service already runs the revision's spec. {@code key} may be a later version with the same spec. */
-    record There(String shortName, Service live, SpecKey key) implements Restoration {}
+    record AlreadyRestored(String shortName, Service live, SpecKey key) implements Restoration {}
 
     /** The service runs a different spec. */
-    record Back(String shortName, Service live, SpecKey key) implements Restoration {}
+    record NeedsRollback(String shortName, Service live, SpecKey key) implements Restoration {}
 
     /** The service has since been removed. */
-    record Missing(String shortName, SpecKey key) implements Restoration {}
+    record NeedsCreation(String shortName, SpecKey key) implements Restoration {}
 
     /** Returns the action for each service of the revision, in name order. */
     static List<Restoration> of(ClusterState state, StackRevision target) {
@@ -37,9 +37,9 @@ public sealed interface Restoration {
                 .<Restoration>map(live -> {
                     boolean same = live.version().equals(key.version())
                             || state.spec(live).equals(state.spec(key));
-                    return same ? new There(name, live, live.spec()) : new Back(name, live, key);
+                    return same ? new AlreadyRestored(name, live, live.spec()) : new NeedsRollback(name, live, key);
                 })
-                .orElseGet(() -> new Missing(name, key));
+                .orElseGet(() -> new NeedsCreation(name, key));
     }
 
     /**

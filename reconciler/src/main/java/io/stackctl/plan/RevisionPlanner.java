@@ -1,8 +1,8 @@
 package io.stackctl.plan;
 
-import io.stackctl.cluster.Birth;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.CreationOrder;
 import io.stackctl.cluster.Network;
 import io.stackctl.cluster.NetworkId;
 import io.stackctl.cluster.Progress;
@@ -44,7 +44,7 @@ final class RevisionPlanner {
     final PlanDraft draft;
 
     private final ClusterState state;
-    private final Birth rolloutStart;
+    private final CreationOrder rolloutStart;
     private final Instant now;
     private final boolean keepsSecrets;
     private final TreeSet<String> keptVolumes = new TreeSet<>();
@@ -56,12 +56,12 @@ final class RevisionPlanner {
      * {@code rolloutStart} is the Raft log position at which the planned rollouts begin; tasks created earlier do not
      * count toward them.
      */
-    RevisionPlanner(PlanDraft draft, Birth rolloutStart) {
+    RevisionPlanner(PlanDraft draft, CreationOrder rolloutStart) {
         this(draft, rolloutStart, /* keepsSecrets= */ false);
     }
 
     /** With {@code keepsSecrets}, the restored specs get the secrets that their services have now. */
-    RevisionPlanner(PlanDraft draft, Birth rolloutStart, boolean keepsSecrets) {
+    RevisionPlanner(PlanDraft draft, CreationOrder rolloutStart, boolean keepsSecrets) {
         this.keepsSecrets = keepsSecrets;
         this.draft = draft;
         this.state = draft.state();

@@ -68,7 +68,7 @@ final class RollbackCompletion {
             return false;
         }
         Instant halfway = now.minus(
-                release.cluster().spec(service).pace().progressDeadline().dividedBy(2));
+                release.cluster().spec(service).timings().progressDeadline().dividedBy(2));
         return rolling.startedAt().isBefore(halfway)
                 && release.cluster()
                         .tasks()

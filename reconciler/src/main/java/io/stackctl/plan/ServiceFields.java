@@ -26,9 +26,10 @@ final class ServiceFields {
         fields.addInPlace(
                         "deploy.labels", ProjectLabels.withoutClientLabels(spec).labels())
                 .addInPlace("deploy.endpoint_mode", lower(spec.endpointMode()))
-                .addInPlace("x-drain", Fields.duration(spec.pace().drain()))
-                .addInPlace("x-progress-deadline", Fields.duration(spec.pace().progressDeadline()))
-                .addReplacingTasks("x-lease", spec.pace().lease().map(lease -> Fields.duration(lease.time())))
+                .addInPlace("x-drain", Fields.duration(spec.timings().drain()))
+                .addInPlace(
+                        "x-progress-deadline", Fields.duration(spec.timings().progressDeadline()))
+                .addReplacingTasks("x-lease", spec.timings().lease().map(lease -> Fields.duration(lease.time())))
                 .addInPlace("x-pre-deploy", Fields.list(spec.preDeploy()))
                 .addInPlace("repairs", Fields.list(spec.repairs()))
                 .addReplacingTasks("force update", Fields.count(spec.forceUpdate()));

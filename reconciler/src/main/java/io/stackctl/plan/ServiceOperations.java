@@ -1,17 +1,17 @@
 package io.stackctl.plan;
 
-import io.stackctl.cluster.Birth;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.CreationOrder;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackId;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.reason.RolloutCause;
-import io.stackctl.release.Claims;
 import io.stackctl.release.Release;
 import io.stackctl.release.ReleaseOperation;
+import io.stackctl.release.ReservedSpecs;
 import io.stackctl.release.Transition;
 import io.stackctl.spec.project.ProjectLifecycle;
 import java.time.Instant;
@@ -111,7 +111,8 @@ public final class ServiceOperations {
             case STOP -> live.isStoppedByUser() ? live : stopped(live, now);
             case START -> started(state, live, now);
             case PAUSE -> live.with(paused(live.progress(), Operation.PAUSE, now));
-            case RESUME -> live.stopped() || Claims.isFinishedJob(live) ? live : live.with(resumed(state, live, now));
+            case RESUME ->
+                live.stopped() || ReservedSpecs.isFinishedJob(live) ? live : live.with(resumed(state, live, now));
             case PROMOTE ->
                 live.canary().isEmpty()
                         ? live
@@ -127,7 +128,7 @@ public final class ServiceOperations {
         if (rolloutEnded
                 && ProjectLifecycle.applies(spec)
                 && (live.stopped() || EndedSlots.count(state, live, spec, now) > 0)) {
-            var born = new Birth(state.revision().next(), 0);
+            var born = new CreationOrder(state.revision().next(), 0);
             return live.started(
                     new ServiceTransition(state, false, Optional.empty(), now, born, new TreeSet<>()).newRollout(spec),
                     now);
@@ -159,7 +160,7 @@ public final class ServiceOperations {
     }
 
     private static boolean isPaused(Service service) {
-        return service.progress() instanceof Progress.Paused && !Claims.isFinishedJob(service);
+        return service.progress() instanceof Progress.Paused && !ReservedSpecs.isFinishedJob(service);
     }
 
     private static Progress paused(Progress progress, Operation operation, Instant now) {
@@ -189,7 +190,7 @@ public final class ServiceOperations {
         return new Progress.Rolling(
                 paused.direction(),
                 now,
-                new Birth(state.revision().next(), 0),
+                new CreationOrder(state.revision().next(), 0),
                 causeAfterResume(paused),
                 TaskCounts.wanted(state, state.spec(live)));
     }

@@ -194,7 +194,7 @@ final class ServicePlanner {
                     .count();
             draft.steps.add(new PlanStep.Remove(Subject.of(live), tasks, PlanStep.Remove.Reason.PRUNED));
         } else {
-            draft.keep(live, PlanStep.Keep.Reason.LEFT_FILE);
+            draft.keep(live, PlanStep.Keep.Reason.NOT_IN_FILES);
         }
     }
 }

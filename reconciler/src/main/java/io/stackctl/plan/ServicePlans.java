@@ -1,8 +1,8 @@
 package io.stackctl.plan;
 
-import io.stackctl.cluster.Birth;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.CreationOrder;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.SpecKey;
@@ -198,7 +198,7 @@ public final class ServicePlans {
                 Service planned = service;
                 boolean startsNewSpec = stopped.stopped() && !service.version().equals(stopped.version());
                 if (startsNewSpec && service.progress() instanceof Progress.Settled) {
-                    var rolloutStart = new Birth(state.revision().next(), 0);
+                    var rolloutStart = new CreationOrder(state.revision().next(), 0);
                     planned = service.with(new ServiceTransition(
                                     state, false, Optional.empty(), context.now(), rolloutStart, new TreeSet<>())
                             .newRollout(spec));
@@ -267,7 +267,8 @@ public final class ServicePlans {
             ClusterState state, Service live, SpecKey key, boolean keepSecrets, PlanContext context) {
         var spec = state.spec(key);
         var draft = draft(state, spec, live.stack(), true, context);
-        var planner = new RevisionPlanner(draft, new Birth(state.revision().next(), 0), keepSecrets);
+        var planner =
+                new RevisionPlanner(draft, new CreationOrder(state.revision().next(), 0), keepSecrets);
         planner.rollBack(live, key, spec, new RolloutCause.RollbackRequested(Optional.empty()), false);
         References.missing(state, planner.withSecrets(spec))
                 .forEach(subject -> draft.refusals.add(new Refusal.Unknown(subject, Optional.empty())));

@@ -1,8 +1,8 @@
 package io.stackctl.plan;
 
-import io.stackctl.cluster.Birth;
 import io.stackctl.cluster.CanarySize;
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.CreationOrder;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.SpecKey;
@@ -12,7 +12,7 @@ import io.stackctl.release.Scaling;
 import io.stackctl.release.rollback.Rollbacks;
 import io.stackctl.rollout.SlotHealth;
 import io.stackctl.rollout.SlotUpdates;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import io.stackctl.schedule.Slots;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.project.ProjectLifecycle;
@@ -33,7 +33,7 @@ record ServiceTransition(
         boolean stackDeploy,
         Optional<CanarySize> canary,
         Instant now,
-        Birth rolloutStart,
+        CreationOrder rolloutStart,
         SortedSet<String> requestedStarts) {
     static ServiceTransition of(PlanDraft draft) {
         return new ServiceTransition(
@@ -41,7 +41,7 @@ record ServiceTransition(
                 draft.isStackPlan(),
                 draft.options().canary(),
                 draft.context().now(),
-                new Birth(draft.state().revision().next(), 0),
+                new CreationOrder(draft.state().revision().next(), 0),
                 StoppedServices.requested(draft));
     }
 
@@ -139,10 +139,10 @@ record ServiceTransition(
 
     /** Whether scaling down removes every slot in which the update failed. Resuming would then break a serving slot. */
     private boolean keepsOnlyOldTasks(Service live, ServiceSpec wanted) {
-        Slots slots = Slots.of(live, wanted, Place.all(state.tasks().of(live.id())), state.nodes());
+        Slots slots = Slots.of(live, wanted, SlotTasks.all(state.tasks().of(live.id())), state.nodes());
         return !slots.kept().isEmpty()
-                && slots.surplus().stream().anyMatch(place -> SlotUpdates.hasSpec(state, wanted, place))
-                && slots.kept().stream().noneMatch(place -> SlotUpdates.hasSpec(state, wanted, place));
+                && slots.surplus().stream().anyMatch(slotTasks -> SlotUpdates.hasSpec(state, wanted, slotTasks))
+                && slots.kept().stream().noneMatch(slotTasks -> SlotUpdates.hasSpec(state, wanted, slotTasks));
     }
 
     /**

@@ -2,9 +2,9 @@ package io.stackctl.plan;
 
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.reason.RevisionOrigin;
-import io.stackctl.release.Claims;
 import io.stackctl.release.Release;
 import io.stackctl.release.ReleaseState;
+import io.stackctl.release.ReservedSpecs;
 import io.stackctl.spec.ServiceSpec;
 import java.util.List;
 import java.util.Optional;
@@ -56,7 +56,7 @@ final class SkippedServices {
     }
 
     private Stream<ServiceSpec> specs() {
-        return services.stream().flatMap(live -> Claims.of(draft.state(), live));
+        return services.stream().flatMap(live -> ReservedSpecs.of(draft.state(), live));
     }
 
     /** The origin to store, which names only services that exist. */
@@ -75,7 +75,7 @@ final class SkippedServices {
     }
 
     private boolean hasLeftFile(Service live) {
-        return draft.steps.contains(new PlanStep.Keep(Subject.of(live), PlanStep.Keep.Reason.LEFT_FILE));
+        return draft.steps.contains(new PlanStep.Keep(Subject.of(live), PlanStep.Keep.Reason.NOT_IN_FILES));
     }
 
     /** Whether a deploy that had the service in its files would start or resume it. */

@@ -250,7 +250,8 @@ public final class StackPlanner {
                 .orElseGet(() -> new Stack(draft.stackId(), draft.spec().name(), revisions, false));
     }
 
-    private static StackRevision revision(PlanDraft draft, long number, Optional<StackRevision.Rest> deferred) {
+    private static StackRevision revision(
+            PlanDraft draft, long number, Optional<StackRevision.PendingDeploy> deferred) {
         var context = draft.context();
         return new StackRevision(
                 number,

@@ -6,7 +6,7 @@ import io.stackctl.cluster.Network;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackId;
-import io.stackctl.release.Claims;
+import io.stackctl.release.ReservedSpecs;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -66,7 +66,7 @@ public final class StackRemoval {
 
     /** Whether the stack has a service, a running pre-deploy job or a one-off {@code run} service.  */
     static boolean hasMembers(ClusterState state, Stack stack) {
-        return Owners.members(state, stack).anyMatch(service -> !Claims.isFinishedJob(service));
+        return Owners.members(state, stack).anyMatch(service -> !ReservedSpecs.isFinishedJob(service));
     }
 
     /**

@@ -1,7 +1,7 @@
 package io.stackctl.plan;
 
-import io.stackctl.cluster.Birth;
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.CreationOrder;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.Stack;
@@ -45,7 +45,7 @@ public final class StackRollback {
         Stack stack = found.get();
         var planner = new RevisionPlanner(
                 PlanDraft.ofRevision(state, stack, new DeployOptions(true, options.allowPending()), context),
-                new Birth(state.revision().next(), 0),
+                new CreationOrder(state.revision().next(), 0),
                 options.keepSecrets());
         Optional<Planned> planned = Release.of(state, stack).flatMap(release -> switch (intent) {
             case RollbackIntent.ToRevision(long number) -> Optional.of(toRevision(planner, stack, number));
@@ -289,19 +289,19 @@ public final class StackRollback {
 
     private static void restoreService(RevisionPlanner planner, Restoration restoration, RolloutCause cause) {
         switch (restoration) {
-            case Restoration.There sameSpec -> {
+            case Restoration.AlreadyRestored sameSpec -> {
                 if (ReleaseUndo.isPausedOrInCanary(sameSpec.live())) {
                     rollBack(planner, sameSpec.live(), sameSpec.key(), cause);
                 } else {
                     planner.keep(sameSpec.live(), cause, /* requested= */ true);
                 }
             }
-            case Restoration.Back(var name, var live, var key)
+            case Restoration.NeedsRollback(var name, var live, var key)
             when planner.withSecrets(planner.draft.state().spec(key))
                     .equals(planner.draft.state().spec(live)) ->
-                restoreService(planner, new Restoration.There(name, live, live.spec()), cause);
-            case Restoration.Back otherSpec -> rollBack(planner, otherSpec.live(), otherSpec.key(), cause);
-            case Restoration.Missing removed -> restoreRemoved(planner, removed.key(), cause);
+                restoreService(planner, new Restoration.AlreadyRestored(name, live, live.spec()), cause);
+            case Restoration.NeedsRollback otherSpec -> rollBack(planner, otherSpec.live(), otherSpec.key(), cause);
+            case Restoration.NeedsCreation removed -> restoreRemoved(planner, removed.key(), cause);
         }
     }
 

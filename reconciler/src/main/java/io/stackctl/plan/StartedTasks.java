@@ -5,7 +5,7 @@ import io.stackctl.cluster.Service;
 import io.stackctl.rollout.RestartRules;
 import io.stackctl.rollout.SlotHealth;
 import io.stackctl.rollout.SlotUpdates;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import io.stackctl.schedule.Slots;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.ServiceSpec;
@@ -21,12 +21,12 @@ final class StartedTasks {
     private final Slots after;
 
     StartedTasks(ClusterState state, Service service, ServiceSpec running, ServiceSpec wanted) {
-        List<Place> places = Place.all(state.tasks().of(service.id()));
+        List<SlotTasks> tasksBySlot = SlotTasks.all(state.tasks().of(service.id()));
         this.state = state;
         this.running = running;
         this.wanted = wanted;
-        this.before = Slots.of(service, running, places, state.nodes());
-        this.after = Slots.of(service, wanted, places, state.nodes());
+        this.before = Slots.of(service, running, tasksBySlot, state.nodes());
+        this.after = Slots.of(service, wanted, tasksBySlot, state.nodes());
     }
 
     boolean any(Instant now) {
@@ -37,16 +37,16 @@ final class StartedTasks {
     boolean moves() {
         return !wanted.placement().equals(running.placement())
                 && after.kept().stream()
-                        .anyMatch(place ->
-                                SlotUpdates.isReplaceable(state, place) && !SlotUpdates.hasSpec(state, wanted, place));
+                        .anyMatch(slotTasks -> SlotUpdates.isReplaceable(state, slotTasks)
+                                && !SlotUpdates.hasSpec(state, wanted, slotTasks));
     }
 
     /** Whether the new restart policy restarts a slot that had given up. */
     boolean revives() {
         return !wanted.restart().equals(running.restart())
                 && after.kept().stream()
-                        .anyMatch(place ->
-                                SlotUpdates.isReplaceable(state, place) && RestartRules.revives(wanted, place));
+                        .anyMatch(slotTasks ->
+                                SlotUpdates.isReplaceable(state, slotTasks) && RestartRules.revives(wanted, slotTasks));
     }
 
     /** How many tasks of a global service stop on one node while another node gains one. */
@@ -71,6 +71,6 @@ final class StartedTasks {
     private boolean shortensDelay(Instant now) {
         return wanted.restart().delay().compareTo(running.restart().delay()) < 0
                 && SlotHealth.isKeptRunning(wanted)
-                && after.kept().stream().anyMatch(place -> RestartRules.awaitsDelay(place.newest(), now));
+                && after.kept().stream().anyMatch(slotTasks -> RestartRules.awaitsDelay(slotTasks.newest(), now));
     }
 }

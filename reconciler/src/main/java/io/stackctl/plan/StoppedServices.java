@@ -104,7 +104,7 @@ public final class StoppedServices {
         return staying(draft)
                 .filter(planned -> !draft.skipped().contains(planned.after())
                         && !draft.steps.contains(
-                                new PlanStep.Keep(Subject.of(planned.after()), PlanStep.Keep.Reason.LEFT_FILE)))
+                                new PlanStep.Keep(Subject.of(planned.after()), PlanStep.Keep.Reason.NOT_IN_FILES)))
                 .map(planned -> warning(planned.after()))
                 .toList();
     }

@@ -5,7 +5,7 @@ import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
 import io.stackctl.schedule.Constraints;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import io.stackctl.schedule.Slots;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.ServiceSpec;
@@ -44,9 +44,9 @@ public final class TaskCounts {
 
     /** The live tasks that the service would keep under the given spec. */
     static Stream<Task> live(ClusterState state, Service service, ServiceSpec spec) {
-        var slots = Slots.of(service, spec, Place.all(state.tasks().of(service.id())), state.nodes());
+        var slots = Slots.of(service, spec, SlotTasks.all(state.tasks().of(service.id())), state.nodes());
         return slots.kept().stream()
-                .flatMap(place -> place.tasks().stream())
+                .flatMap(slotTasks -> slotTasks.tasks().stream())
                 .filter(task -> task.alive() && task.shouldRun());
     }
 }

@@ -9,7 +9,7 @@ import io.stackctl.cluster.Slot;
 import io.stackctl.plan.Refusal.Unplaceable;
 import io.stackctl.schedule.Capacity;
 import io.stackctl.schedule.Constraints;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import io.stackctl.schedule.Slots;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.archive.ArchiveConfigs;
@@ -148,8 +148,8 @@ final class VolumeCheck {
             return List.of(new Slot.Replica(1));
         }
         var slots = Slots.of(
-                service.spec(), Place.all(state.tasks().of(service.after().id())), state.nodes());
-        return Stream.concat(slots.kept().stream().map(Place::slot), slots.missing().stream())
+                service.spec(), SlotTasks.all(state.tasks().of(service.after().id())), state.nodes());
+        return Stream.concat(slots.kept().stream().map(SlotTasks::slot), slots.missing().stream())
                 .toList();
     }
 

@@ -1,8 +1,8 @@
 package io.stackctl.plan;
 
-import io.stackctl.cluster.Birth;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.CreationOrder;
 import io.stackctl.cluster.Ids;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.SpecKey;
@@ -23,7 +23,7 @@ public final class WaitingRevision {
     private final RevisionPlanner planner;
     private final ServiceTransition transition;
 
-    private WaitingRevision(Release release, boolean allServices, Instant now, Birth rolloutStart) {
+    private WaitingRevision(Release release, boolean allServices, Instant now, CreationOrder rolloutStart) {
         this.release = release;
         this.state = release.cluster();
         // No IDs are needed: every service got its ID in the first half of the deploy. Placement is not checked again:
@@ -38,18 +38,23 @@ public final class WaitingRevision {
         this.transition = new ServiceTransition(
                 state,
                 true,
-                release.revision().rest().flatMap(StackRevision.Rest::canary).filter(_ -> allServices),
+                release.revision()
+                        .rest()
+                        .flatMap(StackRevision.PendingDeploy::canary)
+                        .filter(_ -> allServices),
                 now,
                 rolloutStart,
                 new TreeSet<>());
     }
 
     /** Updates every service, after the commands have succeeded. */
-    public static Planned plan(Release release, Instant now, Birth rolloutStart) {
+    public static Planned plan(Release release, Instant now, CreationOrder rolloutStart) {
         var waiting = new WaitingRevision(release, true, now, rolloutStart);
         release.revision().services().values().forEach(waiting::apply);
-        List<String> left =
-                release.revision().rest().map(StackRevision.Rest::leftSchedules).orElse(List.of());
+        List<String> left = release.revision()
+                .rest()
+                .map(StackRevision.PendingDeploy::leftSchedules)
+                .orElse(List.of());
         release.owned()
                 .filter(live -> left.contains(live.name()) && !live.stopped() && !live.removing())
                 .forEach(live -> waiting.planner.draft.changes.add(
@@ -60,7 +65,7 @@ public final class WaitingRevision {
     }
 
     /** Starts the {@link PreDeployDependencies} that are ready to start. The plan is empty if there are none. */
-    public static Planned dependencies(Release release, Instant now, Birth rolloutStart) {
+    public static Planned dependencies(Release release, Instant now, CreationOrder rolloutStart) {
         var waiting = new WaitingRevision(release, false, now, rolloutStart);
         var dependencies = new PreDeployDependencies(release);
         for (var key : dependencies.readyToStart()) {

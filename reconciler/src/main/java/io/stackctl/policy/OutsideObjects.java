@@ -109,7 +109,7 @@ final class OutsideObjects {
         for (var alias : attachment.aliases()) {
             dnsName("networks", attachment.network(), alias, attachment);
         }
-        spec.container().naming().hostname().ifPresent(name -> {
+        spec.container().dns().hostname().ifPresent(name -> {
             if (!name.contains(HostAccess.PLACEHOLDER)) {
                 dnsName("hostname", "", name, attachment);
             } else if (isShared(attachment.network())) {

@@ -1,9 +1,9 @@
 package io.stackctl.problem;
 
 import io.stackctl.cluster.ClusterState;
-import io.stackctl.cluster.Lag;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeCondition;
+import io.stackctl.cluster.SyncLag;
 import io.stackctl.cluster.reason.Advice;
 
 /** Finds out whether a node is down, is out of sync, or has conditions. */
@@ -24,11 +24,11 @@ record NodeProblems(ClusterState state, Node node, Problems found) {
         if (isDown()) {
             addStatus(ProblemKind.NODE_DOWN, node.status().message(), removal());
         }
-        if (Lag.of(node) != Lag.NONE) {
+        if (SyncLag.of(node) != SyncLag.NONE) {
             String remedy = node.description().syncError().isEmpty()
                     ? "the node reported no cause; check its daemon's log for nftables, Docker Engine or disk errors"
                     : "fix the cause on that node; its daemon retries automatically";
-            addStatus(ProblemKind.NODE_OUT_OF_SYNC, Lag.explain(node), Remedy.of(remedy));
+            addStatus(ProblemKind.NODE_OUT_OF_SYNC, SyncLag.explain(node), Remedy.of(remedy));
         }
     }
 

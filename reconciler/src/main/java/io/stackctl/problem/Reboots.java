@@ -7,7 +7,7 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.standby.StandbyState;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import io.stackctl.standby.NodeShutdown;
 import io.stackctl.standby.StandbyGroup;
 import java.time.Duration;
@@ -48,17 +48,17 @@ record Reboots(ClusterState state, Instant now) {
     }
 
     boolean explainsOutage(Service service, Slot slot) {
-        return Place.all(state.tasks().of(service.id())).stream()
-                .anyMatch(place -> place.slot().equals(slot) && explainsOutage(place));
+        return SlotTasks.all(state.tasks().of(service.id())).stream()
+                .anyMatch(slotTasks -> slotTasks.slot().equals(slot) && explainsOutage(slotTasks));
     }
 
     /** Whether a reboot stopped the slot's task, and nothing has gone wrong with its successor. */
-    boolean explainsOutage(Place place) {
-        Task next = place.newest();
+    boolean explainsOutage(SlotTasks slotTasks) {
+        Task next = slotTasks.newest();
         if (!next.alive() || next.status().typedError().isPresent()) {
             return false;
         }
-        for (Task task : place.tasks().reversed()) {
+        for (Task task : slotTasks.tasks().reversed()) {
             if (task.phase().failure()) {
                 return false;
             }

@@ -16,7 +16,7 @@ import io.stackctl.rollout.Migrations;
 import io.stackctl.rollout.RestartRules;
 import io.stackctl.rollout.ServiceVerdict;
 import io.stackctl.rollout.SlotHealth;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import io.stackctl.schedule.Slots;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.project.ProjectLifecycle;
@@ -72,10 +72,11 @@ final class ReplicaProblems {
 
     /** A job has no replicas to keep up, but a run that no node accepts would wait unnoticed. */
     private void checkJob() {
-        for (Place place : Place.all(state.tasks().of(service.id()))) {
-            if (spec.schedule().isEmpty() && staysInterrupted(place)) {
+        for (SlotTasks slotTasks : SlotTasks.all(state.tasks().of(service.id()))) {
+            if (spec.schedule().isEmpty() && staysInterrupted(slotTasks)) {
                 wanted++;
-                outages.add(new Outage(place.newest().status().at(), false, true, false, describe(place.newest())));
+                outages.add(
+                        new Outage(slotTasks.newest().status().at(), false, true, false, describe(slotTasks.newest())));
             }
         }
         for (Task task : state.tasks().of(service.id())) {
@@ -92,14 +93,14 @@ final class ReplicaProblems {
     }
 
     private void checkSlots() {
-        Slots slots = Slots.current(service, spec, Place.all(state.tasks().of(service.id())), state.nodes());
+        Slots slots = Slots.current(service, spec, SlotTasks.all(state.tasks().of(service.id())), state.nodes());
         wanted = slots.wanted();
-        for (Place place : slots.kept()) {
-            if (place.slot() instanceof Slot.OnNode(var node) && isDown(node)) {
+        for (SlotTasks slotTasks : slots.kept()) {
+            if (slotTasks.slot() instanceof Slot.OnNode(var node) && isDown(node)) {
                 // One lost node would otherwise raise an alarm for every global service.
                 wanted--;
             } else {
-                checkSlot(place);
+                checkSlot(slotTasks);
             }
         }
         slots.surplus().forEach(this::countStandIn);
@@ -112,9 +113,9 @@ final class ReplicaProblems {
         }
     }
 
-    private void checkSlot(Place place) {
-        Task current = place.newest();
-        for (Task task : place.occupants()) {
+    private void checkSlot(SlotTasks slotTasks) {
+        Task current = slotTasks.newest();
+        for (Task task : slotTasks.occupants()) {
             if (isServing(task)) {
                 addAvailable(hasElapsed(
                         task.status().runningSince().orElse(task.createdAt()), ProblemLimits.RECOVERY_PERIOD));
@@ -122,35 +123,36 @@ final class ReplicaProblems {
             }
             current = task;
         }
-        if (ServiceVerdict.ofTask(spec, current, now) instanceof ServiceVerdict.Idle || isFailedMigration(place)) {
+        if (ServiceVerdict.ofTask(spec, current, now) instanceof ServiceVerdict.Idle || isFailedMigration(slotTasks)) {
             addAvailable(true);
         } else {
             outages.add(new Outage(
-                    unavailableSince(place, current),
+                    unavailableSince(slotTasks, current),
                     isStarting(current),
-                    staysInterrupted(place),
-                    new Reboots(state, now).explainsOutage(place),
+                    staysInterrupted(slotTasks),
+                    new Reboots(state, now).explainsOutage(slotTasks),
                     describe(current)));
         }
     }
 
     /** A migration never serves, so it is not down. Its failure is a problem of another kind. */
-    private boolean isFailedMigration(Place place) {
-        return place.finalAttempt().filter(task -> task.phase().failure()).isPresent()
-                && !staysInterrupted(place)
+    private boolean isFailedMigration(SlotTasks slotTasks) {
+        return slotTasks.finalAttempt().filter(task -> task.phase().failure()).isPresent()
+                && !staysInterrupted(slotTasks)
                 && Migrations.isMigration(state, service);
     }
 
     /** A surplus replica that an update keeps serving stands in for one that is being replaced. */
-    private void countStandIn(Place surplus) {
+    private void countStandIn(SlotTasks surplus) {
         if (!outages.isEmpty() && surplus.occupants().stream().anyMatch(this::isServing)) {
             outages.removeLast();
             checkSlot(surplus);
         }
     }
 
-    private static boolean staysInterrupted(Place place) {
-        return place.finalAttempt()
+    private static boolean staysInterrupted(SlotTasks slotTasks) {
+        return slotTasks
+                .finalAttempt()
                 .filter(task -> task.phase() == Phase.ORPHANED)
                 .isPresent();
     }
@@ -220,10 +222,10 @@ final class ReplicaProblems {
     }
 
     /** The state does not record when a task stopped serving, so this is the latest event that can have caused it. */
-    private Instant unavailableSince(Place place, Task current) {
-        Instant since = place.tasks().getFirst().createdAt();
+    private Instant unavailableSince(SlotTasks slotTasks, Task current) {
+        Instant since = slotTasks.tasks().getFirst().createdAt();
         boolean predecessorRan = false;
-        for (Task task : place.tasks()) {
+        for (Task task : slotTasks.tasks()) {
             if (predecessorRan) {
                 since = latest(since, task.createdAt());
             }
@@ -232,7 +234,7 @@ final class ReplicaProblems {
                 since = latest(since, task.status().at());
             }
         }
-        if (place.tasks().stream().anyMatch(this::isHandingOver)) {
+        if (slotTasks.tasks().stream().anyMatch(this::isHandingOver)) {
             // The old task served until its replacement was prepared, however long that took.
             since = latest(since, current.status().at());
         }

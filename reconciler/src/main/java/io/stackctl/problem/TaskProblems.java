@@ -16,7 +16,7 @@ import io.stackctl.rollout.IgnoredFailures;
 import io.stackctl.rollout.ServiceVerdict;
 import io.stackctl.rollout.SlotHealth;
 import io.stackctl.rollout.Thresholds;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import io.stackctl.spec.RunOnce;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.volume.VolumeReasons;
@@ -88,9 +88,9 @@ record TaskProblems(ClusterState state, Instant now, Service service, List<Task>
 
     /** Reports only the first slot that has a problem. */
     private void reportCrashLoop(Problems found) {
-        for (Place place : Place.all(tasks)) {
-            Task task = ServiceVerdict.currentTask(place);
-            Optional<String> problem = describeProblem(place, task);
+        for (SlotTasks slotTasks : SlotTasks.all(tasks)) {
+            Task task = ServiceVerdict.currentTask(slotTasks);
+            Optional<String> problem = describeProblem(slotTasks, task);
             if (problem.isPresent()) {
                 add(found, ProblemKind.CRASH_LOOP, "task " + slotName(state, task) + " " + problem.get(), remedy(task));
                 return;
@@ -101,8 +101,8 @@ record TaskProblems(ClusterState state, Instant now, Service service, List<Task>
         }
     }
 
-    private Optional<String> describeProblem(Place place, Task task) {
-        ServiceVerdict verdict = ServiceVerdict.ofSlot(state.spec(service), place, now);
+    private Optional<String> describeProblem(SlotTasks slotTasks, Task task) {
+        ServiceVerdict verdict = ServiceVerdict.ofSlot(state.spec(service), slotTasks, now);
         if (verdict instanceof ServiceVerdict.CrashLooping(int restarts, var lastExit)
                 && restarts >= Thresholds.LASTING_CRASH_LOOP) {
             String cause = lastExit.map(last -> ": " + TaskFailureCause.withoutProbeOutput(last))

@@ -47,8 +47,8 @@ final class Allocator implements Stage {
     }
 
     private static void collect(TickDraft draft, Service service, List<TaskWithoutAddresses> withoutAddress) {
-        for (var place : draft.slotIndex(service).places()) {
-            for (var task : place.tasks()) {
+        for (var slotTasks : draft.slotIndex(service).tasksBySlot()) {
+            for (var task : slotTasks.tasks()) {
                 if (isUnscheduled(task) && !Addresses.isAllocated(draft, task)) {
                     withoutAddress.add(new TaskWithoutAddresses(service, task));
                 }
@@ -97,7 +97,7 @@ final class Allocator implements Stage {
      */
     private static Optional<Task> holder(TickDraft draft, Service service, Task task, NetworkId network) {
         return draft.slotIndex(service).place(task.slot()).stream()
-                .flatMap(place -> place.occupants().stream())
+                .flatMap(slotTasks -> slotTasks.occupants().stream())
                 .filter(old -> old.creationOrder().compareTo(task.creationOrder()) < 0)
                 .filter(old -> old.addresses().stream()
                         .anyMatch(address -> address.network().equals(network)))

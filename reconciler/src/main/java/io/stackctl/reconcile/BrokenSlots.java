@@ -7,7 +7,7 @@ import io.stackctl.cluster.SpecVersion;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.WaitReason;
 import io.stackctl.rollout.SlotHealth;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import io.stackctl.spec.ServiceSpec;
 import java.time.Duration;
 import java.util.List;
@@ -40,31 +40,33 @@ final class BrokenSlots {
     }
 
     /** Corrects the restart history of the ended task's successor, if the slot has now failed in a new way. */
-    static Attempts attemptsAfter(Place place, Task ended, Attempts next) {
-        if (!SlotHealth.inheritsFailures(next) || SlotHealth.wasAlreadyBroken(place, ended)) {
+    static Attempts attemptsAfter(SlotTasks slotTasks, Task ended, Attempts next) {
+        if (!SlotHealth.inheritsFailures(next) || SlotHealth.wasAlreadyBroken(slotTasks, ended)) {
             return next;
         }
         return new Attempts(next.total(), next.total(), next.early(), next.recent());
     }
 
     /** The restart history for the task that updates the slot. */
-    Attempts attemptsOfReplacement(Place place) {
-        Task old = place.isOccupied() ? place.occupants().getFirst() : place.newest();
-        if (isHealthy(place, old) || !SlotHealth.isLongRunning(draft.spec(service))) {
+    Attempts attemptsOfReplacement(SlotTasks slotTasks) {
+        Task old = slotTasks.isOccupied() ? slotTasks.occupants().getFirst() : slotTasks.newest();
+        if (isHealthy(slotTasks, old) || !SlotHealth.isLongRunning(draft.spec(service))) {
             return Attempts.NONE;
         }
-        return SlotHealth.wasAlreadyBroken(place, old) || failsAlone(place, old) ? ALREADY_FAILING : Attempts.NONE;
+        return SlotHealth.wasAlreadyBroken(slotTasks, old) || failsAlone(slotTasks, old)
+                ? ALREADY_FAILING
+                : Attempts.NONE;
     }
 
     /** Whether the task does not work although its spec works in another slot. */
-    private boolean failsAlone(Place place, Task task) {
+    private boolean failsAlone(SlotTasks slotTasks, Task task) {
         if (!worksSomewhere(draft.spec(task))) {
             return false;
         }
         return task.phase().failure()
                 || SlotHealth.restarts(task) > 1
                 || task.status().unhealthy()
-                || isBlocked(place, task)
+                || isBlocked(slotTasks, task)
                 || isStalled(task);
     }
 
@@ -73,12 +75,12 @@ final class BrokenSlots {
     }
 
     /** Whether nothing runs in the slot, and its task waits for a node or for its data. */
-    boolean isBlocked(Place place, Task task) {
+    boolean isBlocked(SlotTasks slotTasks, Task task) {
         boolean waits = draft.isLost(task.node())
                 || task.volumeWait().isPresent()
                 || task.waitsFor(WaitReason.Unschedulable.class)
                 || task.waitsFor(WaitReason.LeaseHolder.class);
-        return waits && !Replacement.hasServingTask(draft, place);
+        return waits && !Replacement.hasServingTask(draft, slotTasks);
     }
 
     /** Whether the task has been starting for much longer than a healthy task needed. */
@@ -97,9 +99,9 @@ final class BrokenSlots {
     private List<Task> healthyTasks() {
         if (healthy.isEmpty()) {
             Map<SpecVersion, Task> byVersion = new TreeMap<>();
-            for (Place place : draft.slotIndex(service).places()) {
-                for (Task task : place.occupants()) {
-                    if (!byVersion.containsKey(task.version()) && isHealthy(place, task)) {
+            for (SlotTasks slotTasks : draft.slotIndex(service).tasksBySlot()) {
+                for (Task task : slotTasks.occupants()) {
+                    if (!byVersion.containsKey(task.version()) && isHealthy(slotTasks, task)) {
                         byVersion.put(task.version(), task);
                     }
                 }
@@ -109,7 +111,7 @@ final class BrokenSlots {
         return healthy.get();
     }
 
-    private boolean isHealthy(Place place, Task task) {
-        return Replacement.isServing(draft, task) && !RolloutMonitor.isOnProbation(draft, service, place, task);
+    private boolean isHealthy(SlotTasks slotTasks, Task task) {
+        return Replacement.isServing(draft, task) && !RolloutMonitor.isOnProbation(draft, service, slotTasks, task);
     }
 }

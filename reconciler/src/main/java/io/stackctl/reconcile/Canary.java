@@ -14,8 +14,8 @@ final class Canary {
             return Integer.MAX_VALUE;
         }
         int taken = 0;
-        for (var place : draft.slotIndex(service).places()) {
-            taken += place.inUse() && SlotUpdates.hasSpec(draft.state(), draft.spec(service), place) ? 1 : 0;
+        for (var slotTasks : draft.slotIndex(service).tasksBySlot()) {
+            taken += slotTasks.inUse() && SlotUpdates.hasSpec(draft.state(), draft.spec(service), slotTasks) ? 1 : 0;
         }
         return Math.max(0, service.canary().get() - taken);
     }

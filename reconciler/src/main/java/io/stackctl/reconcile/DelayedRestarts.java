@@ -6,7 +6,7 @@ import io.stackctl.cluster.Task;
 import io.stackctl.rollout.RestartRules;
 import io.stackctl.rollout.Retry;
 import io.stackctl.rollout.SlotHealth;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import io.stackctl.spec.ServiceSpec;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,11 +18,11 @@ import java.util.Optional;
 final class DelayedRestarts {
     private DelayedRestarts() {}
 
-    static void applyPolicy(TickDraft draft, Service service, Place place, Task task) {
+    static void applyPolicy(TickDraft draft, Service service, SlotTasks slotTasks, Task task) {
         ServiceSpec spec = draft.spec(service);
-        Optional<Task> exit = SlotHealth.previousExit(place, task)
+        Optional<Task> exit = SlotHealth.previousExit(slotTasks, task)
                 .filter(ended -> ended.attempts().total() + 1 == task.attempts().total());
-        if (exit.isPresent() && place.occupants().size() == 1 && givesUpAfter(spec, exit.get())) {
+        if (exit.isPresent() && slotTasks.occupants().size() == 1 && givesUpAfter(spec, exit.get())) {
             draft.put(TaskShutdown.begin(draft, task, Desired.SHUTDOWN));
             return;
         }

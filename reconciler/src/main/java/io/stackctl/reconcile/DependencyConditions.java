@@ -13,7 +13,7 @@ import io.stackctl.reconcile.DependencyGraph.Dependency;
 import io.stackctl.release.Release;
 import io.stackctl.rollout.IgnoredFailures;
 import io.stackctl.rollout.SlotUpdates;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import io.stackctl.schedule.Slots;
 import io.stackctl.spec.Restart;
 import io.stackctl.spec.ServiceSpec;
@@ -43,28 +43,31 @@ final class DependencyConditions {
         if (ProjectLifecycle.applies(draft.spec(service))) {
             return isMetByCurrentSpec(draft, dependency);
         }
-        List<Place> places =
-                draft.slotIndex(service).places().stream().filter(Place::inUse).toList();
-        if (places.isEmpty()) {
+        List<SlotTasks> tasksBySlot = draft.slotIndex(service).tasksBySlot().stream()
+                .filter(SlotTasks::inUse)
+                .toList();
+        if (tasksBySlot.isEmpty()) {
             // Its tasks may be missing only because this tick has reached its change limit.
             return !draft.reachedChangeLimit() && RolloutOutcome.expectedSlots(draft, service) == 0;
         }
         return switch (dependency.condition()) {
-            case STARTED -> anyTask(places, DependencyConditions::hasStarted);
-            case HEALTHY -> anyTask(places, task -> isInLoadBalancers(task) || hasSucceeded(task));
+            case STARTED -> anyTask(tasksBySlot, DependencyConditions::hasStarted);
+            case HEALTHY -> anyTask(tasksBySlot, task -> isInLoadBalancers(task) || hasSucceeded(task));
             case COMPLETED ->
-                places.size() >= RolloutOutcome.expectedSlots(draft, service)
-                        && places.stream().allMatch(place -> hasSucceededWithCurrentSpec(draft, service, place));
+                tasksBySlot.size() >= RolloutOutcome.expectedSlots(draft, service)
+                        && tasksBySlot.stream()
+                                .allMatch(slotTasks -> hasSucceededWithCurrentSpec(draft, service, slotTasks));
         };
     }
 
-    private static boolean anyTask(List<Place> places, Predicate<Task> matches) {
-        return places.stream().anyMatch(place -> place.tasks().stream().anyMatch(matches));
+    private static boolean anyTask(List<SlotTasks> tasksBySlot, Predicate<Task> matches) {
+        return tasksBySlot.stream()
+                .anyMatch(slotTasks -> slotTasks.tasks().stream().anyMatch(matches));
     }
 
     /** The success of an older migration says nothing about the one that was deployed with the waiting service. */
-    private static boolean hasSucceededWithCurrentSpec(TickDraft draft, Service service, Place place) {
-        return place.tasks().stream()
+    private static boolean hasSucceededWithCurrentSpec(TickDraft draft, Service service, SlotTasks slotTasks) {
+        return slotTasks.tasks().stream()
                 .anyMatch(task -> hasSucceeded(task) && !OutdatedTasks.isOutdated(draft, service, task));
     }
 
@@ -78,20 +81,21 @@ final class DependencyConditions {
             return true;
         }
         Slots slots = slots(draft, service);
-        List<Place> places = slots.kept().stream()
-                .filter(place -> !isBoundToUnavailableNode(draft, place) && !awaitsPromotion(draft, service, place))
+        List<SlotTasks> tasksBySlot = slots.kept().stream()
+                .filter(slotTasks ->
+                        !isBoundToUnavailableNode(draft, slotTasks) && !awaitsPromotion(draft, service, slotTasks))
                 .toList();
-        Predicate<Place> meetsCondition = place -> slotMeets(draft, service, place, dependency.condition());
-        if (isUpdating(service) || places.isEmpty() || dependency.condition() == Condition.COMPLETED) {
-            return slots.missing().isEmpty() && places.stream().allMatch(meetsCondition);
+        Predicate<SlotTasks> meetsCondition = slotTasks -> slotMeets(draft, service, slotTasks, dependency.condition());
+        if (isUpdating(service) || tasksBySlot.isEmpty() || dependency.condition() == Condition.COMPLETED) {
+            return slots.missing().isEmpty() && tasksBySlot.stream().allMatch(meetsCondition);
         }
-        return places.stream().anyMatch(meetsCondition);
+        return tasksBySlot.stream().anyMatch(meetsCondition);
     }
 
-    private static boolean awaitsPromotion(TickDraft draft, Service service, Place place) {
+    private static boolean awaitsPromotion(TickDraft draft, Service service, SlotTasks slotTasks) {
         return service.progress() instanceof Progress.Paused paused
                 && paused.cause() instanceof RolloutCause.CanaryReady
-                && !SlotUpdates.hasSpec(draft.state(), draft.spec(service), place);
+                && !SlotUpdates.hasSpec(draft.state(), draft.spec(service), slotTasks);
     }
 
     /** Whether the first attempt of an awaited migration is running. */
@@ -119,9 +123,9 @@ final class DependencyConditions {
         return draft.state().tasks().of(service.id()).values().filter(DependencyConditions::isInLoadBalancers);
     }
 
-    private static boolean isBoundToUnavailableNode(TickDraft draft, Place place) {
-        return place.slot() instanceof Slot.OnNode(NodeId node)
-                && (!SlotUpdates.isReplaceable(draft.state(), place) || draft.outOfSync(node));
+    private static boolean isBoundToUnavailableNode(TickDraft draft, SlotTasks slotTasks) {
+        return slotTasks.slot() instanceof Slot.OnNode(NodeId node)
+                && (!SlotUpdates.isReplaceable(draft.state(), slotTasks) || draft.outOfSync(node));
     }
 
     /** A paused update counts, except for a canary that waits to be promoted. */
@@ -134,11 +138,11 @@ final class DependencyConditions {
         };
     }
 
-    private static boolean slotMeets(TickDraft draft, Service service, Place place, Condition condition) {
-        if (ProjectLifecycle.applies(draft.spec(service)) && ProjectRollout.needsRestart(draft, service, place)) {
+    private static boolean slotMeets(TickDraft draft, Service service, SlotTasks slotTasks, Condition condition) {
+        if (ProjectLifecycle.applies(draft.spec(service)) && ProjectRollout.needsRestart(draft, service, slotTasks)) {
             return false; // Its task ended before this rollout, and has to run again.
         }
-        for (Task task : decidingTasks(draft.spec(service), place, condition)) {
+        for (Task task : decidingTasks(draft.spec(service), slotTasks, condition)) {
             if (!OutdatedTasks.isOutdated(draft, service, task) && taskMeets(task, condition, draft.now())) {
                 return true;
             }
@@ -146,13 +150,13 @@ final class DependencyConditions {
         return false;
     }
 
-    private static List<Task> decidingTasks(ServiceSpec spec, Place place, Condition condition) {
+    private static List<Task> decidingTasks(ServiceSpec spec, SlotTasks slotTasks, Condition condition) {
         boolean alwaysRestarts = spec.restart().condition() == Restart.Condition.ANY
                 && !spec.mode().job();
         if (alwaysRestarts && condition == Condition.COMPLETED) {
-            return place.tasks(); // A completed task is replaced at once, so the slot's history counts too.
+            return slotTasks.tasks(); // A completed task is replaced at once, so the slot's history counts too.
         }
-        return place.finalAttempt().map(List::of).orElseGet(place::occupants);
+        return slotTasks.finalAttempt().map(List::of).orElseGet(slotTasks::occupants);
     }
 
     private static boolean taskMeets(Task task, Condition condition, Instant now) {
@@ -171,14 +175,14 @@ final class DependencyConditions {
         Slots slots = slots(draft, service);
         return slots.missing().isEmpty()
                 && slots.kept().stream()
-                        .allMatch(place -> place.occupants().stream().noneMatch(Task::alive));
+                        .allMatch(slotTasks -> slotTasks.occupants().stream().noneMatch(Task::alive));
     }
 
     private static Slots slots(TickDraft draft, Service service) {
         return Slots.of(
                 service,
                 draft.spec(service),
-                draft.slotIndex(service).places(),
+                draft.slotIndex(service).tasksBySlot(),
                 draft.state().nodes());
     }
 
@@ -195,7 +199,7 @@ final class DependencyConditions {
     }
 
     private static boolean isInLoadBalancers(Task task) {
-        return task.alive() && task.serving() instanceof Serving.In;
+        return task.alive() && task.serving() instanceof Serving.InRotation;
     }
 
     /** A task that is being removed does not count: it ended because it was stopped. */

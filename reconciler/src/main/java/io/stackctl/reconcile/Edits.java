@@ -90,7 +90,7 @@ final class Edits {
             case Change.RemoveLogins(var service) -> logins.add(service);
             case Change.PutVolume(var volume) -> volumes.add(volume.name());
             case Change.RemoveVolume(var name) -> volumes.add(name);
-            case Change.RemoveAnswers(var through) -> resultsRevision = Optional.of(through);
+            case Change.RemoveRequestResults(var through) -> resultsRevision = Optional.of(through);
             case Change.PutTrust _,
                     Change.PutNode _,
                     Change.RemoveNode _,
@@ -133,7 +133,7 @@ final class Edits {
         configs.forEach(id -> changes.add(new Change.RemoveConfig(id)));
         logins.collect(before.logins(), after.logins(), changes);
         volumes.collect(before.volumes(), after.volumes(), changes);
-        resultsRevision.ifPresent(through -> changes.add(new Change.RemoveAnswers(through)));
+        resultsRevision.ifPresent(through -> changes.add(new Change.RemoveRequestResults(through)));
         return changes;
     }
 }

@@ -16,7 +16,7 @@ import io.stackctl.rollout.DrainedServers;
 import io.stackctl.rollout.RestartRules;
 import io.stackctl.rollout.SlotHealth;
 import io.stackctl.schedule.Constraints;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.Rollout;
@@ -43,8 +43,8 @@ final class Evacuator implements Stage {
     @Override
     public void run(TickDraft draft) {
         for (var service : draft.services()) {
-            for (var place : draft.slotIndex(service).places()) {
-                for (var task : place.tasks()) {
+            for (var slotTasks : draft.slotIndex(service).tasksBySlot()) {
+                for (var task : slotTasks.tasks()) {
                     task.node().filter(_ -> task.alive()).ifPresent(node -> orphanIfLost(draft, service, task, node));
                 }
             }
@@ -56,8 +56,8 @@ final class Evacuator implements Stage {
                         draft.allNodesKeepTasks() && constraints.isEmpty() && !Colocation.hasPeers(draft.spec(service));
                 var gate = new ReplacementGate(draft, service);
                 draft.slotIndex(service)
-                        .places()
-                        .forEach(place -> replace(draft, service, allowed, placementStable, gate, place));
+                        .tasksBySlot()
+                        .forEach(slotTasks -> replace(draft, service, allowed, placementStable, gate, slotTasks));
             }
         }
     }
@@ -97,13 +97,13 @@ final class Evacuator implements Stage {
             Predicate<Node> allowed,
             boolean placementStable,
             ReplacementGate gate,
-            Place place) {
-        if (!(place.slot() instanceof Slot.Replica)) {
+            SlotTasks slotTasks) {
+        if (!(slotTasks.slot() instanceof Slot.Replica)) {
             // A global task is bound to its node and never moves.
-            postponeUpdateOnLostNode(draft, service, place);
+            postponeUpdateOnLostNode(draft, service, slotTasks);
             return;
         }
-        var staying = place.occupants();
+        var staying = slotTasks.occupants();
         if (staying.size() == 1
                 && (!placementStable
                         || staying.getFirst().moving()
@@ -113,14 +113,14 @@ final class Evacuator implements Stage {
                     && !RestartRules.canReschedule(draft.spec(service).restart(), old)
                     && !mustJoinGroup(draft, service, old)
                     && !isDrainedServer(draft, service, old)) {
-                if (!isLeftToHostShutdown(draft, service, place, old)) {
+                if (!isLeftToHostShutdown(draft, service, slotTasks, old)) {
                     stopIfEvicted(draft, service, allowed, old);
                 }
             } else if (old.alive()
                     && mustMove(draft, service, allowed, old)
                     && !isLeftToRollout(draft, gate, old)
-                    && gate.admits(place)) {
-                gate.begin(place);
+                    && gate.admits(slotTasks)) {
+                gate.begin(slotTasks);
                 var notBefore = old.notBefore().isAfter(draft.now()) ? old.notBefore() : draft.now();
                 draft.put(TaskFactory.nextAttempt(
                         draft,
@@ -128,7 +128,7 @@ final class Evacuator implements Stage {
                         old,
                         predecessor(draft, service, gate, old),
                         notBefore,
-                        Restarter.carriedOver(draft, place, old)));
+                        Restarter.carriedOver(draft, slotTasks, old)));
             }
         } else if (staying.size() == 2) {
             if (hasExitedBeforeItsMove(draft, service, staying.getFirst(), staying.getLast())) {
@@ -141,15 +141,15 @@ final class Evacuator implements Stage {
     }
 
     /** The old task may still be serving, so it stays, and the slot takes its turn again once the node is back. */
-    private static void postponeUpdateOnLostNode(TickDraft draft, Service service, Place place) {
-        if (draft.allNodesKeepTasks() || place.occupants().size() != 2) {
+    private static void postponeUpdateOnLostNode(TickDraft draft, Service service, SlotTasks slotTasks) {
+        if (draft.allNodesKeepTasks() || slotTasks.occupants().size() != 2) {
             return;
         }
-        Task next = place.occupants().getLast();
-        if (place.occupants().stream().allMatch(Task::alive)
+        Task next = slotTasks.occupants().getLast();
+        if (slotTasks.occupants().stream().allMatch(Task::alive)
                 && RestartRules.canReschedule(draft.spec(service).restart(), next)
                 && SlotHealth.isLongRunning(draft.spec(service))
-                && LostSlots.canWaitForNode(draft, service, place)) {
+                && LostSlots.canWaitForNode(draft, service, slotTasks)) {
             draft.put(TaskShutdown.begin(draft, next, Desired.REMOVE));
         }
     }
@@ -165,12 +165,12 @@ final class Evacuator implements Stage {
     }
 
     /** {@link HostShutdowns} gives such a server its successor. */
-    private static boolean isLeftToHostShutdown(TickDraft draft, Service service, Place place, Task task) {
+    private static boolean isLeftToHostShutdown(TickDraft draft, Service service, SlotTasks slotTasks, Task task) {
         return task.node()
                         .flatMap(draft.state().nodes()::get)
                         .filter(NodeShutdown::isInProgress)
                         .isPresent()
-                && Restarter.isInterruptedServer(draft, draft.spec(service), place, task);
+                && Restarter.isInterruptedServer(draft, draft.spec(service), slotTasks, task);
     }
 
     /** A lost node or a reboot is no drain, and a standby has its own way to move the task. */

@@ -7,7 +7,7 @@ import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Task;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import io.stackctl.volume.VolumeMount;
 
 /*
@@ -20,8 +20,8 @@ import io.stackctl.volume.VolumeMount;
 final class Handover {
     private Handover() {}
 
-    static void run(TickDraft draft, Service service, ReplacementGate gate, Place place) {
-        var staying = place.occupants();
+    static void run(TickDraft draft, Service service, ReplacementGate gate, SlotTasks slotTasks) {
+        var staying = slotTasks.occupants();
         if (staying.size() < 2) {
             return;
         }
@@ -42,7 +42,7 @@ final class Handover {
         }
         if (next.after().isEmpty()) {
             return next.awaitsNextRun(draft.now())
-                    || (next.serving() instanceof Serving.In(var since)
+                    || (next.serving() instanceof Serving.InRotation(var since)
                             && since.compareTo(draft.appliedEverywhere(service)) <= 0);
         }
         if (draft.now().isBefore(next.notBefore())) {

@@ -4,7 +4,7 @@ import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.standby.NodeShutdown;
 import io.stackctl.standby.StandbyWork;
@@ -39,21 +39,21 @@ final class HostShutdowns implements Stage {
             if (service.removing()) {
                 continue;
             }
-            for (Place place : draft.slotIndex(service).places()) {
-                Optional<Task> task = place.occupants().stream()
+            for (SlotTasks slotTasks : draft.slotIndex(service).tasksBySlot()) {
+                Optional<Task> task = slotTasks.occupants().stream()
                         .filter(occupant -> isAliveOn(occupant, node))
                         .findFirst();
                 if (task.isEmpty()) {
                     continue;
                 }
-                Optional<Instant> stopAt = allowedWait(draft, service, place, task.get(), switching)
+                Optional<Instant> stopAt = allowedWait(draft, service, slotTasks, task.get(), switching)
                         .map(node.updatedAt()::plus)
                         .filter(draft.now()::isBefore);
                 if (stopAt.isPresent()) {
                     draft.wakeAt(service, stopAt.get());
                     draft.keepAwake(service);
                 } else {
-                    stop(draft, service, place, task.get());
+                    stop(draft, service, slotTasks, task.get());
                 }
             }
         }
@@ -65,7 +65,7 @@ final class HostShutdowns implements Stage {
 
     /** How long after the announcement the task may keep running. Empty if it has nothing to wait for. */
     private static Optional<Duration> allowedWait(
-            TickDraft draft, Service service, Place place, Task task, Set<String> switching) {
+            TickDraft draft, Service service, SlotTasks slotTasks, Task task, Set<String> switching) {
         ServiceSpec spec = draft.spec(task);
         if (!Replacement.isServing(draft, task) || VolumeMount.isOneOff(spec)) {
             return Optional.empty();
@@ -77,22 +77,23 @@ final class HostShutdowns implements Stage {
         if (StandbyRecords.mountsStandbyVolume(draft, spec, task.slot())) {
             return Optional.empty();
         }
-        return awaitsSuccessor(draft, service, place) ? Optional.of(NodeShutdown.MOVE_TIMEOUT) : Optional.empty();
+        return awaitsSuccessor(draft, service, slotTasks) ? Optional.of(NodeShutdown.MOVE_TIMEOUT) : Optional.empty();
     }
 
-    private static boolean awaitsSuccessor(TickDraft draft, Service service, Place place) {
-        if (elsewhere(draft, List.of(place)).findAny().isPresent()) {
+    private static boolean awaitsSuccessor(TickDraft draft, Service service, SlotTasks slotTasks) {
+        if (elsewhere(draft, List.of(slotTasks)).findAny().isPresent()) {
             return true;
         }
         // The service's last serving tasks wait for the first one that is starting elsewhere.
-        List<Task> others = elsewhere(draft, draft.slotIndex(service).places()).toList();
+        List<Task> others =
+                elsewhere(draft, draft.slotIndex(service).tasksBySlot()).toList();
         return !others.isEmpty() && others.stream().noneMatch(other -> Replacement.isServing(draft, other));
     }
 
     /** The tasks that are on a node that stays, or may still find one. */
-    private static Stream<Task> elsewhere(TickDraft draft, List<Place> places) {
-        return places.stream()
-                .flatMap(place -> place.occupants().stream())
+    private static Stream<Task> elsewhere(TickDraft draft, List<SlotTasks> tasksBySlot) {
+        return tasksBySlot.stream()
+                .flatMap(slotTasks -> slotTasks.occupants().stream())
                 .filter(task -> task.alive()
                         && (task.node().isPresent()
                                 ? staysOnItsNode(draft, task)
@@ -106,9 +107,9 @@ final class HostShutdowns implements Stage {
                 .isPresent();
     }
 
-    private static void stop(TickDraft draft, Service service, Place place, Task task) {
-        if (Restarter.returnsAfterInterruption(draft, draft.spec(service), place, task)) {
-            Replacement.suspend(draft, service, place, task::equals);
+    private static void stop(TickDraft draft, Service service, SlotTasks slotTasks, Task task) {
+        if (Restarter.returnsAfterInterruption(draft, draft.spec(service), slotTasks, task)) {
+            Replacement.suspend(draft, service, slotTasks, task::equals);
         } else {
             draft.put(TaskShutdown.begin(draft, task, Desired.SHUTDOWN));
         }

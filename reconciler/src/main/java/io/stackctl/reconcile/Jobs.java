@@ -18,9 +18,9 @@ final class Jobs {
 
     /** Removes the tasks of the previous run, because a new spec starts a new run. */
     static void removePreviousRun(TickDraft draft, Service service) {
-        for (var place : draft.slotIndex(service).places()) {
-            if (place.tasks().stream().allMatch(task -> OutdatedTasks.isOutdated(draft, service, task))) {
-                Replicator.clearSlot(draft, place);
+        for (var slotTasks : draft.slotIndex(service).tasksBySlot()) {
+            if (slotTasks.tasks().stream().allMatch(task -> OutdatedTasks.isOutdated(draft, service, task))) {
+                Replicator.clearSlot(draft, slotTasks);
             }
         }
     }

@@ -13,7 +13,7 @@ import io.stackctl.rollout.ProgressDeadline;
 import io.stackctl.rollout.SlotHealth;
 import io.stackctl.rollout.SlotUpdates;
 import io.stackctl.rollout.Thresholds;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import io.stackctl.spec.ServiceSpec;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -37,13 +37,13 @@ final class LateCrashes {
         List<Change> changes = new ArrayList<>();
         for (Service before : services) {
             Service service = draft.state().services().get(before.id()).orElseThrow();
-            List<Place> crashed = crashedSlots(draft, release, service);
+            List<SlotTasks> crashed = crashedSlots(draft, release, service);
             if (crashed.isEmpty() || !isChangedBy(release, service)) {
                 continue;
             }
             // A rollout retries the slots that exhausted their restarts before it began, which only an operator may ask
             // for.
-            Instant start = crashed.stream().allMatch(Place::isOccupied)
+            Instant start = crashed.stream().allMatch(SlotTasks::isOccupied)
                     ? draft.now()
                     : release.revision().at();
             changes.add(new Change.PutService(service.with(reopened(draft, service, start))));
@@ -55,12 +55,13 @@ final class LateCrashes {
      * Whether the slot keeps crashing after its monitor period, and no service that it might be waiting for is still
      * starting. A rollout that tolerates failures then gives up before the progress deadline.
      */
-    static boolean isPersistent(TickDraft draft, Service service, Progress.Rolling rolling, Place place, Task task) {
+    static boolean isPersistent(
+            TickDraft draft, Service service, Progress.Rolling rolling, SlotTasks slotTasks, Task task) {
         ServiceSpec spec = draft.spec(service);
         if (task.attempts().early() < Thresholds.CRASH_LOOP) {
             return false;
         }
-        Task crash = SlotHealth.previousExit(place, task).orElse(null);
+        Task crash = SlotHealth.previousExit(slotTasks, task).orElse(null);
         if (crash == null || SlotHealth.lifetime(crash).compareTo(spec.update().monitor()) <= 0) {
             return false;
         }
@@ -105,27 +106,27 @@ final class LateCrashes {
         return changed && release.controlsRolloutOf(service);
     }
 
-    private static List<Place> crashedSlots(TickDraft draft, Release release, Service service) {
+    private static List<SlotTasks> crashedSlots(TickDraft draft, Release release, Service service) {
         ServiceSpec spec = draft.spec(service);
         if (service.stopped() || !SlotHealth.isKeptRunning(spec)) {
             return List.of();
         }
-        List<Place> crashed = new ArrayList<>();
-        for (Place place : draft.slotIndex(service).places()) {
-            Task task = place.isOccupied() ? place.occupants().getLast() : place.newest();
-            if (!place.inUse()
+        List<SlotTasks> crashed = new ArrayList<>();
+        for (SlotTasks slotTasks : draft.slotIndex(service).tasksBySlot()) {
+            Task task = slotTasks.isOccupied() ? slotTasks.occupants().getLast() : slotTasks.newest();
+            if (!slotTasks.inUse()
                     || OutdatedTasks.isOutdated(draft, service, task)
-                    || !SlotUpdates.isReplaceable(draft.state(), place)) {
+                    || !SlotUpdates.isReplaceable(draft.state(), slotTasks)) {
                 continue;
             }
             boolean recovering = task.occupiesSlot()
                     && SlotHealth.restarts(task) > 0
-                    && SlotHealth.isOnProbation(spec, place, task, draft.now());
+                    && SlotHealth.isOnProbation(spec, slotTasks, task, draft.now());
             boolean gaveUp = task.phase().failure()
                     && !IgnoredFailures.isMarked(task)
                     && task.status().at().isAfter(release.revision().at());
             if (recovering || gaveUp) {
-                crashed.add(place);
+                crashed.add(slotTasks);
             }
         }
         return crashed;

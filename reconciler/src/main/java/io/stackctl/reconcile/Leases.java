@@ -5,7 +5,7 @@ import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.WaitReason;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import io.stackctl.spec.Lease;
 import java.time.Instant;
 import java.util.Optional;
@@ -18,8 +18,8 @@ final class Leases {
     private Leases() {}
 
     /** Returns the slot's older leased task that must end before the given task starts, if any. */
-    static Optional<Task> blockingTask(TickDraft draft, Place place, Task task) {
-        for (Task other : place.tasks()) {
+    static Optional<Task> blockingTask(TickDraft draft, SlotTasks slotTasks, Task task) {
+        for (Task other : slotTasks.tasks()) {
             boolean older = other.creationOrder().compareTo(task.creationOrder()) < 0;
             if (older && holdsLease(draft, other)) {
                 return Optional.of(other);
@@ -48,7 +48,7 @@ final class Leases {
 
     private static boolean holdsLease(TickDraft draft, Task task) {
         boolean mayRun = task.alive() && task.node().isPresent() && task.desired() != Desired.READY;
-        if (!mayRun || draft.spec(task).pace().lease().isEmpty()) {
+        if (!mayRun || draft.spec(task).timings().lease().isEmpty()) {
             return false;
         }
         Optional<Instant> expiry = expiry(draft, task);
@@ -60,7 +60,7 @@ final class Leases {
         if (!draft.isLost(holder.node()) || isUnstoppable(draft, holder)) {
             return Optional.empty();
         }
-        Lease lease = draft.spec(holder).pace().lease().orElseThrow();
+        Lease lease = draft.spec(holder).timings().lease().orElseThrow();
         Instant lastContact = draft.lastContact(holder.node().orElseThrow());
         return Optional.of(lastContact.plus(lease.replacedAfter()));
     }

@@ -8,7 +8,7 @@ import io.stackctl.cluster.reason.WaitReason;
 import io.stackctl.rollout.RestartRules;
 import io.stackctl.rollout.SlotHealth;
 import io.stackctl.rollout.SlotUpdates;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import io.stackctl.spec.RunOnce;
 import io.stackctl.spec.ServiceSpec;
 import java.util.Optional;
@@ -22,23 +22,23 @@ final class LostSlots {
      * Whether this is a global service's slot on a lost node, and the service has a slot elsewhere. Without one, skipping
      * it would complete a rollout that has shown nothing.
      */
-    static boolean canWaitForNode(TickDraft draft, Service service, Place place) {
-        return isBoundToLostNode(draft, place)
+    static boolean canWaitForNode(TickDraft draft, Service service, SlotTasks slotTasks) {
+        return isBoundToLostNode(draft, slotTasks)
                 && reachableSlots(draft, service).findAny().isPresent();
     }
 
     /** Whether the rollout skips a slot that already has its new task. A canary is skipped only if there is another. */
-    static boolean isSkipped(TickDraft draft, Service service, Place place) {
-        return canWaitForNode(draft, service, place)
+    static boolean isSkipped(TickDraft draft, Service service, SlotTasks slotTasks) {
+        return canWaitForNode(draft, service, slotTasks)
                 && (service.canary().isEmpty()
                         || reachableSlots(draft, service)
                                 .anyMatch(other -> SlotUpdates.hasSpec(draft.state(), draft.spec(service), other)));
     }
 
     /** Whether the slot is down because its task's node is lost. */
-    static boolean hasLostItsTask(TickDraft draft, Place place) {
-        return !Replacement.hasServingTask(draft, place)
-                && place.tasks().stream().anyMatch(task -> task.alive() && draft.isLost(task.node()));
+    static boolean hasLostItsTask(TickDraft draft, SlotTasks slotTasks) {
+        return !Replacement.hasServingTask(draft, slotTasks)
+                && slotTasks.tasks().stream().anyMatch(task -> task.alive() && draft.isLost(task.node()));
     }
 
     /** Whether a long-running task serves, or a task that runs to completion has ended. */
@@ -85,14 +85,14 @@ final class LostSlots {
         return true;
     }
 
-    private static Stream<Place> reachableSlots(TickDraft draft, Service service) {
-        return draft.slotIndex(service).places().stream()
-                .filter(place -> place.inUse()
-                        && SlotUpdates.isReplaceable(draft.state(), place)
-                        && !Replacement.isOnExcludedNode(draft, service, place));
+    private static Stream<SlotTasks> reachableSlots(TickDraft draft, Service service) {
+        return draft.slotIndex(service).tasksBySlot().stream()
+                .filter(slotTasks -> slotTasks.inUse()
+                        && SlotUpdates.isReplaceable(draft.state(), slotTasks)
+                        && !Replacement.isOnExcludedNode(draft, service, slotTasks));
     }
 
-    private static boolean isBoundToLostNode(TickDraft draft, Place place) {
-        return place.slot() instanceof Slot.OnNode(var node) && draft.isLost(Optional.of(node));
+    private static boolean isBoundToLostNode(TickDraft draft, SlotTasks slotTasks) {
+        return slotTasks.slot() instanceof Slot.OnNode(var node) && draft.isLost(Optional.of(node));
     }
 }

@@ -11,7 +11,7 @@ import io.stackctl.cluster.reason.WaitReason;
 import io.stackctl.release.Release;
 import io.stackctl.rollout.SlotAvailability;
 import io.stackctl.rollout.SlotWait;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.project.Colocation;
 import io.stackctl.spec.project.SharedNamespaces;
@@ -40,18 +40,18 @@ final class NamespaceJoins implements Stage {
             }
             // A job must not run twice, so its tasks are only replaced before they start.
             boolean job = draft.spec(service).mode().job();
-            for (Place place : draft.slotIndex(service).places()) {
+            for (SlotTasks slotTasks : draft.slotIndex(service).tasksBySlot()) {
                 if (job) {
-                    Replacement.suspend(draft, service, place, task -> isStranded(draft, task));
+                    Replacement.suspend(draft, service, slotTasks, task -> isStranded(draft, task));
                 } else {
-                    replaceTasksWithoutOwner(draft, service, place);
+                    replaceTasksWithoutOwner(draft, service, slotTasks);
                 }
             }
         }
     }
 
-    private static void replaceTasksWithoutOwner(TickDraft draft, Service service, Place place) {
-        Replacement.suspend(draft, service, place, task -> {
+    private static void replaceTasksWithoutOwner(TickDraft draft, Service service, SlotTasks slotTasks) {
+        Replacement.suspend(draft, service, slotTasks, task -> {
             if (!hasJoined(draft, task)) {
                 return false;
             }
@@ -136,18 +136,18 @@ final class NamespaceJoins implements Stage {
 
     /** One prepared task shows that the node has the image. The other slots may wait until it runs, which needs the owner. */
     private static boolean isPreparingMove(TickDraft draft, Service service, Task old, Task next) {
-        List<Place> places = Place.all(draft.state().tasks().of(service.id()));
-        boolean prepared = places.stream()
-                .map(Place::newest)
+        List<SlotTasks> tasksBySlot = SlotTasks.all(draft.state().tasks().of(service.id()));
+        boolean prepared = tasksBySlot.stream()
+                .map(SlotTasks::newest)
                 .anyMatch(task -> task.alive()
                         && task.node().equals(next.node())
                         && task.phase().compareTo(Phase.READY) >= 0);
-        return !prepared && places.stream().anyMatch(place -> awaitsPreparation(place, old, next));
+        return !prepared && tasksBySlot.stream().anyMatch(slotTasks -> awaitsPreparation(slotTasks, old, next));
     }
 
-    private static boolean awaitsPreparation(Place place, Task old, Task next) {
-        Task replacement = place.newest();
-        boolean stillOnOldNode = place.occupants().stream()
+    private static boolean awaitsPreparation(SlotTasks slotTasks, Task old, Task next) {
+        Task replacement = slotTasks.newest();
+        boolean stillOnOldNode = slotTasks.occupants().stream()
                 .anyMatch(task -> !task.equals(replacement) && task.node().equals(old.node()));
         if (!stillOnOldNode) {
             return false;
@@ -200,10 +200,10 @@ final class NamespaceJoins implements Stage {
         if (!isRolling(owner)) {
             return false;
         }
-        Optional<Place> place = draft.slotIndex(owner).place(ownerTask.slot());
-        return place.isPresent()
-                && place.get().occupants().size() > 1
-                && !place.get().occupants().getLast().key().equals(ownerTask.key());
+        Optional<SlotTasks> slotTasks = draft.slotIndex(owner).place(ownerTask.slot());
+        return slotTasks.isPresent()
+                && slotTasks.get().occupants().size() > 1
+                && !slotTasks.get().occupants().getLast().key().equals(ownerTask.key());
     }
 
     private static Optional<Service> findOwner(TickDraft draft, Task task, String name) {

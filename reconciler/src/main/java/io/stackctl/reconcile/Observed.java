@@ -26,13 +26,13 @@ import java.util.TreeSet;
 public record Observed(
         Instant now,
         Instant since,
-        SortedMap<NodeId, NodeSight> nodes,
-        Timetable cronEvaluator,
+        SortedMap<NodeId, NodeObservation> nodes,
+        ScheduleEvaluator cronEvaluator,
         SortedSet<Workload> skipped,
         Duration wallOffset) {
     /** For a cluster without scheduled services. */
-    public Observed(Instant now, Instant since, SortedMap<NodeId, NodeSight> nodes) {
-        this(now, since, nodes, Timetable.NONE, Collections.emptySortedSet(), Duration.ZERO);
+    public Observed(Instant now, Instant since, SortedMap<NodeId, NodeObservation> nodes) {
+        this(now, since, nodes, ScheduleEvaluator.NONE, Collections.emptySortedSet(), Duration.ZERO);
     }
 
     /**
@@ -42,16 +42,16 @@ public record Observed(
      * @param applied the newest revision that it has applied to its DNS and load balancers
      * @param heard when the last message from it arrived
      */
-    public record NodeSight(boolean connected, Revision applied, Instant heard) {}
+    public record NodeObservation(boolean connected, Revision applied, Instant heard) {}
 
     public Observed {
-        nodes = Immutable.sorted((Map<NodeId, NodeSight>) nodes);
+        nodes = Immutable.sorted((Map<NodeId, NodeObservation>) nodes);
         skipped = skipped.isEmpty()
                 ? Collections.emptySortedSet()
                 : Collections.unmodifiableSortedSet(new TreeSet<>(skipped));
     }
 
-    public Observed with(Timetable newTimetable) {
+    public Observed with(ScheduleEvaluator newTimetable) {
         return new Observed(now, since, nodes, newTimetable, skipped, wallOffset);
     }
 

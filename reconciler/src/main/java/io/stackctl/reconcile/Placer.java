@@ -13,9 +13,9 @@ import io.stackctl.cluster.reason.WaitReason;
 import io.stackctl.rollout.SlotAvailability;
 import io.stackctl.schedule.Group;
 import io.stackctl.schedule.NodeLoads;
-import io.stackctl.schedule.Place;
 import io.stackctl.schedule.Placements;
 import io.stackctl.schedule.Scheduler;
+import io.stackctl.schedule.SlotTasks;
 import io.stackctl.standby.DueFailovers;
 import io.stackctl.standby.StandbyCapacity;
 import io.stackctl.volume.VolumeMount;
@@ -38,7 +38,7 @@ final class Placer implements Stage {
     private record Candidate(
             Service service,
             ReplacementGate gate,
-            Place place,
+            SlotTasks slotTasks,
             Task task,
             List<Task> predecessors,
             Optional<Task> overlapping) {
@@ -48,7 +48,7 @@ final class Placer implements Stage {
 
         /** Whether this replacement has given up its share of the parallelism, because it found no node. */
         boolean gaveWay() {
-            return SlotAvailability.lacksNode(task) && place.occupants().size() > 1;
+            return SlotAvailability.lacksNode(task) && slotTasks.occupants().size() > 1;
         }
     }
 
@@ -69,7 +69,7 @@ final class Placer implements Stage {
         // Tasks that use volumes or belong to a co-located group go first, because they have the fewest eligible nodes.
         var slotHomes = new SlotHomes(draft);
         Function<Candidate, Optional<VolumeScheduler.Home>> home =
-                candidate -> slotHomes.of(draft.spec(candidate.service()), candidate.place(), candidate.task());
+                candidate -> slotHomes.of(draft.spec(candidate.service()), candidate.slotTasks(), candidate.task());
         var byVolumes = candidates.stream()
                 .collect(Collectors.partitioningBy(candidate -> VolumeMount.any(draft.spec(candidate.task()))
                         || home.apply(candidate).isPresent()
@@ -93,18 +93,18 @@ final class Placer implements Stage {
     }
 
     private static void prepareLoads(TickDraft draft, NodeLoads loads, Service service) {
-        var places = draft.slotIndex(service).places();
-        loads.discountDeparting(service, places);
-        places.forEach(place -> shareRoom(loads, place, place.newest()));
+        var tasksBySlot = draft.slotIndex(service).tasksBySlot();
+        loads.discountDeparting(service, tasksBySlot);
+        tasksBySlot.forEach(slotTasks -> shareRoom(loads, slotTasks, slotTasks.newest()));
     }
 
     /** A task that waits for its predecessor on the same node takes over its room, so the slot needs that room once. */
-    private static void shareRoom(NodeLoads loads, Place place, Task successor) {
+    private static void shareRoom(NodeLoads loads, SlotTasks slotTasks, Task successor) {
         if (successor.node().isEmpty() || !successor.alive() || !awaitsPredecessor(successor)) {
             return;
         }
         var needed = loads.demand(successor.spec());
-        place.tasks().stream()
+        slotTasks.tasks().stream()
                 .filter(old -> old.alive()
                         && successor.after().equals(Optional.of(old.id()))
                         && old.node().equals(successor.node())
@@ -139,8 +139,8 @@ final class Placer implements Stage {
             }
             var portWaitReason = Ports.waitReason(service);
             var gate = new ReplacementGate(draft, service);
-            for (var place : draft.slotIndex(service).places()) {
-                for (var task : place.tasks()) {
+            for (var slotTasks : draft.slotIndex(service).tasksBySlot()) {
+                for (var task : slotTasks.tasks()) {
                     // Preparation also counts as an attempt: an unavailable image must not be pulled again without a
                     // delay.
                     boolean due = !draft.now().isBefore(task.notBefore());
@@ -148,7 +148,7 @@ final class Placer implements Stage {
                         if (portWaitReason.isPresent()) {
                             markPending(draft, service, task, new WaitReason.Network(portWaitReason.get()));
                         } else {
-                            candidates.add(candidate(service, gate, place, task));
+                            candidates.add(candidate(service, gate, slotTasks, task));
                         }
                     }
                 }
@@ -157,8 +157,8 @@ final class Placer implements Stage {
         return candidates;
     }
 
-    private static Candidate candidate(Service service, ReplacementGate gate, Place place, Task task) {
-        var older = place.tasks().stream()
+    private static Candidate candidate(Service service, ReplacementGate gate, SlotTasks slotTasks, Task task) {
+        var older = slotTasks.tasks().stream()
                 .filter(other -> other.creationOrder().compareTo(task.creationOrder()) < 0
                         && other.alive()
                         && other.node().isPresent())
@@ -166,11 +166,11 @@ final class Placer implements Stage {
         // Only a task that waits for a predecessor to stop can reuse the resources of older tasks. Once the task may
         // run, it overlaps with them.
         return awaitsPredecessor(task)
-                ? new Candidate(service, gate, place, task, older, Optional.empty())
+                ? new Candidate(service, gate, slotTasks, task, older, Optional.empty())
                 : new Candidate(
                         service,
                         gate,
-                        place,
+                        slotTasks,
                         task,
                         List.of(),
                         older.stream().filter(Task::occupiesSlot).findFirst());
@@ -206,7 +206,7 @@ final class Placer implements Stage {
 
     /** A replacement that gave way passes the gate again. */
     private static boolean awaitsItsTurn(TickDraft draft, Candidate candidate) {
-        boolean waits = candidate.gaveWay() && !candidate.gate().admits(candidate.place());
+        boolean waits = candidate.gaveWay() && !candidate.gate().admits(candidate.slotTasks());
         if (waits) {
             draft.keepAwake(candidate.service());
         }
@@ -244,8 +244,8 @@ final class Placer implements Stage {
     /** From now on, the slot counts on its new node. */
     private static void countReplacement(TickDraft draft, NodeLoads loads, Candidate candidate, NodeId node) {
         candidate.replaced().forEach(loads::discount);
-        if (candidate.task().equals(candidate.place().newest())) {
-            shareRoom(loads, candidate.place(), candidate.task().on(node, draft.now()));
+        if (candidate.task().equals(candidate.slotTasks().newest())) {
+            shareRoom(loads, candidate.slotTasks(), candidate.task().on(node, draft.now()));
         }
     }
 
@@ -315,7 +315,7 @@ final class Placer implements Stage {
                 markPending(draft, candidate.service(), task, new WaitReason.Network(reason));
             case Addresses.Allocation.Allocated(var gateways) -> {
                 if (candidate.gaveWay()) {
-                    candidate.gate().begin(candidate.place());
+                    candidate.gate().begin(candidate.slotTasks());
                 }
                 if (candidate.gaveWay() || task.volumeWait().isPresent()) {
                     // Its progress deadline starts now.

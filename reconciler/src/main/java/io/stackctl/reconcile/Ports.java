@@ -3,7 +3,7 @@ package io.stackctl.reconcile;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.Limits;
 import io.stackctl.cluster.Service;
-import io.stackctl.release.Claims;
+import io.stackctl.release.ReservedSpecs;
 import io.stackctl.spec.PortSpec;
 import java.util.ArrayList;
 import java.util.List;
@@ -88,7 +88,8 @@ final class Ports {
                 markUsed(draft.spec(service).ports(), taken);
             }
         }
-        Claims.reserved(draft.state()).forEach(claim -> markUsed(claim.spec().ports(), taken));
+        ReservedSpecs.reserved(draft.state())
+                .forEach(claim -> markUsed(claim.spec().ports(), taken));
         return taken;
     }
 

@@ -14,7 +14,7 @@ import io.stackctl.rollout.DrainedServers;
 import io.stackctl.rollout.RestartRules;
 import io.stackctl.rollout.ScaleUps;
 import io.stackctl.rollout.SlotUpdates;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import io.stackctl.spec.Restart;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.project.ProjectLifecycle;
@@ -75,10 +75,10 @@ final class ProjectRollout {
      */
     static boolean restartEndedTasks(TickDraft draft, Service service) {
         boolean restarted = false;
-        for (Place place : draft.slotIndex(service).places()) {
-            if (needsRestart(draft, service, place)) {
+        for (SlotTasks slotTasks : draft.slotIndex(service).tasksBySlot()) {
+            if (needsRestart(draft, service, slotTasks)) {
                 restarted = true;
-                restart(draft, service, place);
+                restart(draft, service, slotTasks);
             }
         }
         return restarted;
@@ -88,48 +88,49 @@ final class ProjectRollout {
      * Whether the slot's up-to-date task ended before the rollout began. An outdated task is left to the rolling
      * update.
      */
-    static boolean needsRestart(TickDraft draft, Service service, Place place) {
+    static boolean needsRestart(TickDraft draft, Service service, SlotTasks slotTasks) {
         if (!(service.progress() instanceof Progress.Rolling rolling)) {
             return false;
         }
-        boolean createdBeforeRollout = place.newest().creationOrder().compareTo(rolling.startPosition()) < 0;
-        if (!createdBeforeRollout || !RestartRules.isIdleSince(place, rolling.startedAt())) {
+        boolean createdBeforeRollout = slotTasks.newest().creationOrder().compareTo(rolling.startPosition()) < 0;
+        if (!createdBeforeRollout || !RestartRules.isIdleSince(slotTasks, rolling.startedAt())) {
             return false;
         }
-        Task ended = place.finalAttempt().orElse(place.newest());
-        return !OutdatedTasks.isOutdated(draft, service, ended) && SlotUpdates.isReplaceable(draft.state(), place);
+        Task ended = slotTasks.finalAttempt().orElse(slotTasks.newest());
+        return !OutdatedTasks.isOutdated(draft, service, ended) && SlotUpdates.isReplaceable(draft.state(), slotTasks);
     }
 
-    private static void restart(TickDraft draft, Service service, Place place) {
+    private static void restart(TickDraft draft, Service service, SlotTasks slotTasks) {
         List<Change> changes = new ArrayList<>();
         if (draft.spec(service).mode().job()) {
             // Completed tasks count toward a job's completions, so remove the tasks of the previous run.
-            for (Task task : place.tasks()) {
+            for (Task task : slotTasks.tasks()) {
                 changes.add(new Change.PutTask(TaskShutdown.begin(draft, task, Desired.REMOVE)));
             }
         }
-        if (RestartRules.isStoppedByClient(place.newest())) {
-            changes.add(new Change.PutTask(TaskShutdown.begin(draft, place.newest(), Desired.SHUTDOWN)));
+        if (RestartRules.isStoppedByClient(slotTasks.newest())) {
+            changes.add(new Change.PutTask(TaskShutdown.begin(draft, slotTasks.newest(), Desired.SHUTDOWN)));
         }
-        Optional<TaskId> after = Optional.of(place.newest().id());
-        changes.add(new Change.PutTask(TaskFactory.create(draft, service, place.slot(), after)));
+        Optional<TaskId> after = Optional.of(slotTasks.newest().id());
+        changes.add(new Change.PutTask(TaskFactory.create(draft, service, slotTasks.slot(), after)));
         draft.put(changes);
     }
 
     /** Whether nothing runs in the slot or is about to run again, so that replacing its task interrupts nothing. */
-    static boolean isIdle(TickDraft draft, Service service, Place place) {
-        return place.occupants().stream().allMatch(task -> !task.alive() || awaitsStart(draft, service, place, task));
+    static boolean isIdle(TickDraft draft, Service service, SlotTasks slotTasks) {
+        return slotTasks.occupants().stream()
+                .allMatch(task -> !task.alive() || awaitsStart(draft, service, slotTasks, task));
     }
 
     /**
      * Whether the task is not yet allowed to run, and is not merely the replacement for a task that crashed or had to
      * leave its node.
      */
-    static boolean awaitsStart(TickDraft draft, Service service, Place place, Task task) {
+    static boolean awaitsStart(TickDraft draft, Service service, SlotTasks slotTasks, Task task) {
         if (task.desired() != Desired.READY || !task.alive() || task.attempts().total() > 0) {
             return false;
         }
-        for (Task other : place.tasks()) {
+        for (Task other : slotTasks.tasks()) {
             if (isEarlierRun(draft, other, task) && wasInterrupted(draft.spec(service), other, task)) {
                 return false;
             }

@@ -6,7 +6,7 @@ import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
 import io.stackctl.rollout.FormerAddresses;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -22,8 +22,8 @@ final class Reaper implements Stage {
             int history = draft.state().settings().taskHistory();
             Optional<Task> evidence = RemovedFailure.of(draft, service);
             Optional<String> blamed = history >= MIN_HISTORY_WITH_BLAMED_TASK ? blamedTask(service) : Optional.empty();
-            for (var place : draft.slotIndex(service).places()) {
-                reap(draft, place, history, evidence, blamed);
+            for (var slotTasks : draft.slotIndex(service).tasksBySlot()) {
+                reap(draft, slotTasks, history, evidence, blamed);
             }
             if (service.removing() && draft.state().tasks().of(service.id()).isEmpty()) {
                 remove(draft, service);
@@ -59,14 +59,14 @@ final class Reaper implements Stage {
 
     /** Always keeps a slot's newest task, because it marks a slot whose restarts are exhausted. */
     private static void reap(
-            TickDraft draft, Place place, int history, Optional<Task> evidence, Optional<String> blamed) {
+            TickDraft draft, SlotTasks slotTasks, int history, Optional<Task> evidence, Optional<String> blamed) {
         var changes = new ArrayList<Change>();
-        int excess = history < 0 ? 0 : place.tasks().size() - Math.max(1, history);
-        for (var task : place.tasks()) {
+        int excess = history < 0 ? 0 : slotTasks.tasks().size() - Math.max(1, history);
+        for (var task : slotTasks.tasks()) {
             boolean removable = isReapable(task) && (task.desired() == Desired.REMOVE || task.alive());
             boolean beyondHistory = excess > 0
                     && isReapable(task)
-                    && !task.equals(place.newest())
+                    && !task.equals(slotTasks.newest())
                     && !blamed.equals(Optional.of(task.id().value()));
             if ((removable || beyondHistory) && !task.equals(evidence.orElse(null))) {
                 changes.add(new Change.RemoveTask(task.key()));

@@ -58,16 +58,16 @@ public final class Reconciler {
     }
 
     /**
-     * Runs a tick that skips whatever the {@code memo} cache records as needing no work. If the memo limits the work
+     * Runs a tick that skips whatever the {@code tickCache} cache records as needing no work. If the memo limits the work
      * per tick, the rest is left for later ticks.
      */
-    public static Tick tick(ClusterState state, Observed observed, Ids ids, Memo memo) {
-        var work = memo.workFor(state, observed);
+    public static Tick tick(ClusterState state, Observed observed, Ids ids, TickCache tickCache) {
+        var work = tickCache.workFor(state, observed);
         if (work.isEmpty()) {
             return new Tick(List.of(), work.wakeAt());
         }
         var draft = run(new TickDraft(state, observed, ids, work));
-        memo.recordIdle(state, work, draft);
+        tickCache.recordIdle(state, work, draft);
         return result(work, draft);
     }
 

@@ -1,7 +1,7 @@
 package io.stackctl.reconcile;
 
-import io.stackctl.cluster.Birth;
 import io.stackctl.cluster.Change;
+import io.stackctl.cluster.CreationOrder;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.SpecKey;
@@ -74,8 +74,8 @@ final class ReleaseTransitions {
      * A position in the task creation order that follows all tasks of this tick. Rollouts that begin in the tick's last
      * stage start there, so that none of those tasks counts as theirs.
      */
-    static Birth afterThisTick(TickDraft draft) {
-        return new Birth(draft.revision(), Integer.MAX_VALUE);
+    static CreationOrder afterThisTick(TickDraft draft) {
+        return new CreationOrder(draft.revision(), Integer.MAX_VALUE);
     }
 
     private static void rollBack(TickDraft draft, Release release) {

@@ -4,7 +4,7 @@ import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
 import io.stackctl.rollout.SlotHealth;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import io.stackctl.spec.ServiceSpec;
 import java.util.Optional;
 
@@ -21,8 +21,8 @@ final class RemovedFailure {
         if (!unfinished || service.stopped()) {
             return Optional.empty();
         }
-        for (Place place : draft.slotIndex(service).places()) {
-            Optional<Task> crash = place.inUse() ? Optional.empty() : unrecoveredCrash(draft, service, place);
+        for (SlotTasks slotTasks : draft.slotIndex(service).tasksBySlot()) {
+            Optional<Task> crash = slotTasks.inUse() ? Optional.empty() : unrecoveredCrash(draft, service, slotTasks);
             if (crash.isPresent() && onlyEarlierSpecsServe(draft, service, crash.get())) {
                 return crash;
             }
@@ -30,9 +30,9 @@ final class RemovedFailure {
         return Optional.empty();
     }
 
-    private static Optional<Task> unrecoveredCrash(TickDraft draft, Service service, Place place) {
+    private static Optional<Task> unrecoveredCrash(TickDraft draft, Service service, SlotTasks slotTasks) {
         ServiceSpec spec = draft.spec(service);
-        return SlotHealth.unrecoveredCrash(spec, place, place.newest(), draft.now())
+        return SlotHealth.unrecoveredCrash(spec, slotTasks, slotTasks.newest(), draft.now())
                 .filter(crash -> !crash.alive() && !OutdatedTasks.isOutdated(draft, service, crash));
     }
 

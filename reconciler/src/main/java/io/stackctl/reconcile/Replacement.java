@@ -12,7 +12,7 @@ import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskId;
 import io.stackctl.rollout.SlotUpdates;
 import io.stackctl.schedule.Constraints;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import io.stackctl.spec.Rollout;
 import io.stackctl.spec.archive.ArchiveConfigs;
 import java.util.ArrayList;
@@ -26,8 +26,8 @@ final class Replacement {
     private Replacement() {}
 
     /** Whether the slot has a serving task. */
-    static boolean hasServingTask(TickDraft draft, Place place) {
-        for (Task task : place.tasks()) {
+    static boolean hasServingTask(TickDraft draft, SlotTasks slotTasks) {
+        for (Task task : slotTasks.tasks()) {
             if (isServing(draft, task)) {
                 return true;
             }
@@ -38,14 +38,15 @@ final class Replacement {
     /** A task on a lost node can still be in the load balancers, but does not count. */
     static boolean isServing(TickDraft draft, Task task) {
         return task.occupiesSlot()
-                && task.serving() instanceof Serving.In
+                && task.serving() instanceof Serving.InRotation
                 && task.alive()
                 && !draft.isLost(task.node());
     }
 
-    static boolean isOnDrainedNode(TickDraft draft, Place place) {
-        return place.isOccupied()
-                && place.occupants()
+    static boolean isOnDrainedNode(TickDraft draft, SlotTasks slotTasks) {
+        return slotTasks.isOccupied()
+                && slotTasks
+                        .occupants()
                         .getFirst()
                         .node()
                         .flatMap(draft.state().nodes()::get)
@@ -54,8 +55,8 @@ final class Replacement {
     }
 
     /** Whether this is a global service's slot that is only {@linkplain ReplacementGate#retainedSlots retained}. */
-    static boolean isOnExcludedNode(TickDraft draft, Service service, Place place) {
-        return place.slot() instanceof Slot.OnNode(var id)
+    static boolean isOnExcludedNode(TickDraft draft, Service service, SlotTasks slotTasks) {
+        return slotTasks.slot() instanceof Slot.OnNode(var id)
                 && draft.state()
                         .nodes()
                         .get(id)
@@ -68,7 +69,7 @@ final class Replacement {
     static boolean startsFirst(TickDraft draft, Service service, Task old, Rollout.Order order) {
         return order == Rollout.Order.START_FIRST
                 // No task starts beside a leased one, even if the update removes the lease.
-                && draft.spec(old).pace().lease().isEmpty()
+                && draft.spec(old).timings().lease().isEmpty()
                 && !SlotHomes.hasAnonymousData(draft.spec(service), draft.spec(old), old)
                 && !SlotUpdates.keepsSingleWriter(service, draft.spec(service), draft.spec(old), old.slot())
                 // A new volume takes over the old task's writable copy of uploaded files, so that task must have
@@ -81,20 +82,20 @@ final class Replacement {
      * Atomically puts a new task into the slot. The best old task stays until the new task can take over; tasks that
      * are not running stop immediately.
      */
-    static void replace(TickDraft draft, Service service, Place place, Rollout.Order order, Attempts attempts) {
-        var old = bestTask(place);
+    static void replace(TickDraft draft, Service service, SlotTasks slotTasks, Rollout.Order order, Attempts attempts) {
+        var old = bestTask(slotTasks);
         boolean keepsOld = old.filter(Replacement::isStartingOrRunning).isPresent();
         boolean startFirst = keepsOld && startsFirst(draft, service, old.orElseThrow(), order);
         Optional<TaskId> after = startFirst
                 ? Optional.empty()
-                : Optional.of(old.orElse(place.newest()).id());
+                : Optional.of(old.orElse(slotTasks.newest()).id());
         var changes = new ArrayList<Change>();
-        for (var task : place.occupants()) {
+        for (var task : slotTasks.occupants()) {
             if (!keepsOld || !task.equals(old.get())) {
                 changes.add(new Change.PutTask(TaskShutdown.begin(draft, task, Desired.SHUTDOWN)));
             }
         }
-        changes.add(new Change.PutTask(TaskFactory.create(draft, service, place.slot(), after, attempts)));
+        changes.add(new Change.PutTask(TaskFactory.create(draft, service, slotTasks.slot(), after, attempts)));
         draft.put(changes);
     }
 
@@ -102,8 +103,8 @@ final class Replacement {
      * Stops the slot's selected tasks. If that empties the slot, creates a replacement, which starts only when the
      * storage of the stopped tasks is available again.
      */
-    static void suspend(TickDraft draft, Service service, Place place, Predicate<Task> selected) {
-        var staying = place.occupants();
+    static void suspend(TickDraft draft, Service service, SlotTasks slotTasks, Predicate<Task> selected) {
+        var staying = slotTasks.occupants();
         var changes = new ArrayList<Change>();
         for (var task : staying) {
             if (task.alive() && selected.test(task)) {
@@ -121,33 +122,33 @@ final class Replacement {
                     last,
                     Optional.of(last.id()),
                     draft.now(),
-                    Restarter.carriedOver(draft, place, last))));
+                    Restarter.carriedOver(draft, slotTasks, last))));
         }
         draft.put(changes);
     }
 
     /** The slot's new tasks that are not serving yet while an old task still serves. */
-    static List<Task> pendingReplacements(TickDraft draft, Service service, Place place) {
-        boolean served = place.occupants().stream()
+    static List<Task> pendingReplacements(TickDraft draft, Service service, SlotTasks slotTasks) {
+        boolean served = slotTasks.occupants().stream()
                 .anyMatch(task -> OutdatedTasks.isOutdated(draft, service, task)
                         && task.alive()
-                        && task.serving() instanceof Serving.In);
-        return place.occupants().stream()
+                        && task.serving() instanceof Serving.InRotation);
+        return slotTasks.occupants().stream()
                 .filter(task -> served
                         && !OutdatedTasks.isOutdated(draft, service, task)
-                        && !(task.serving() instanceof Serving.In))
+                        && !(task.serving() instanceof Serving.InRotation))
                 .toList();
     }
 
     /** The most valuable task: serving before running before neither, and the oldest on a tie. */
-    private static Optional<Task> bestTask(Place place) {
-        return place.occupants().stream()
+    private static Optional<Task> bestTask(SlotTasks slotTasks) {
+        return slotTasks.occupants().stream()
                 .max(Comparator.comparingInt(Replacement::rank)
                         .thenComparing(Task::creationOrder, Comparator.reverseOrder()));
     }
 
     private static int rank(Task task) {
-        if (task.serving() instanceof Serving.In) {
+        if (task.serving() instanceof Serving.InRotation) {
             return 2;
         }
         return isStartingOrRunning(task) ? 1 : 0;
@@ -170,8 +171,8 @@ final class Replacement {
      * After a superseded update, all tasks of a slot may be outdated, and only the best one is kept.
      */
     static void dropUnneeded(TickDraft draft, Service service) {
-        for (var place : draft.slotIndex(service).places()) {
-            var staying = place.occupants();
+        for (var slotTasks : draft.slotIndex(service).tasksBySlot()) {
+            var staying = slotTasks.occupants();
             if (staying.size() < 2) {
                 continue;
             }
@@ -180,7 +181,7 @@ final class Replacement {
             if (!(allOutdated || oldestIsCurrent) || leavesLostNode(draft, staying)) {
                 continue;
             }
-            var kept = allOutdated ? bestTask(place).orElseThrow() : staying.getFirst();
+            var kept = allOutdated ? bestTask(slotTasks).orElseThrow() : staying.getFirst();
             for (var task : staying) {
                 if (!task.equals(kept) && OutdatedTasks.isOutdated(draft, service, task)) {
                     draft.put(TaskShutdown.begin(draft, task, Desired.SHUTDOWN));

@@ -13,7 +13,7 @@ import io.stackctl.rollout.SlotAvailability;
 import io.stackctl.rollout.SlotAvailability.State;
 import io.stackctl.rollout.SlotHealth;
 import io.stackctl.rollout.SlotWait.Turn;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import io.stackctl.schedule.Slots;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.Rollout;
@@ -54,35 +54,36 @@ final class ReplacementGate {
     }
 
     static Updatable updatable(TickDraft draft, Service service, ReplacementBudget budget) {
-        return budget.updatable(place -> Replacement.hasServingTask(draft, place), RemovedFailure.of(draft, service));
+        return budget.updatable(
+                slotTasks -> Replacement.hasServingTask(draft, slotTasks), RemovedFailure.of(draft, service));
     }
 
     /** A slot that serves nothing, as on a lost node, is never held back. */
-    boolean admits(Place place) {
-        return !Replacement.hasServingTask(draft, place)
-                || Stream.of(Turn.values()).noneMatch(rule -> holdsMove(rule, place));
+    boolean admits(SlotTasks slotTasks) {
+        return !Replacement.hasServingTask(draft, slotTasks)
+                || Stream.of(Turn.values()).noneMatch(rule -> holdsMove(rule, slotTasks));
     }
 
-    private boolean holdsMove(Turn rule, Place place) {
+    private boolean holdsMove(Turn rule, SlotTasks slotTasks) {
         return switch (rule) {
             case PLACEMENT -> false; // The old task serves until the handover.
             case FAILURES ->
                 begun >= permits().servingSlots()
-                        || (!isReplacedByRollout(place.occupants().getFirst()) && begun >= moves().movable());
+                        || (!isReplacedByRollout(slotTasks.occupants().getFirst()) && begun >= moves().movable());
             case PARALLELISM -> begun >= permits().slots();
-            case PAUSE -> awaitsResume(place);
+            case PAUSE -> awaitsResume(slotTasks);
         };
     }
 
     /** Counts a replacement that was admitted. */
-    void begin(Place place) {
-        begun += Replacement.hasServingTask(draft, place) ? 1 : 0;
+    void begin(SlotTasks slotTasks) {
+        begun += Replacement.hasServingTask(draft, slotTasks) ? 1 : 0;
     }
 
     /** How many of the outdated slots may be updated now, if those that serve nothing come first. */
-    int updatable(List<Place> outdated) {
+    int updatable(List<SlotTasks> outdated) {
         long unavailable = outdated.stream()
-                .filter(place -> !Replacement.hasServingTask(draft, place))
+                .filter(slotTasks -> !Replacement.hasServingTask(draft, slotTasks))
                 .count();
         return (int) Stream.of(Turn.values())
                 .mapToLong(rule -> updatesAllowedBy(rule, unavailable))
@@ -102,7 +103,8 @@ final class ReplacementGate {
     private boolean fitsNowhere() {
         return policy().onFailure() != Rollout.OnFailure.CONTINUE
                 && unplaced()
-                                .filter(place -> isUpdating(place) && !Replacement.isOnDrainedNode(draft, place))
+                                .filter(slotTasks ->
+                                        isUpdating(slotTasks) && !Replacement.isOnDrainedNode(draft, slotTasks))
                                 .count()
                         >= MAX_UNPLACED_UPDATES;
     }
@@ -129,21 +131,21 @@ final class ReplacementGate {
     }
 
     /** A paused rollout updates no further slot, unless it was complete but for those, or a drain needs that. */
-    private boolean awaitsResume(Place place) {
+    private boolean awaitsResume(SlotTasks slotTasks) {
         return service.progress() instanceof Progress.Paused paused
                 && !(paused.cause() instanceof RolloutCause.TasksNotStarted)
-                && isUpdating(place)
-                && !Replacement.isOnDrainedNode(draft, place);
+                && isUpdating(slotTasks)
+                && !Replacement.isOnDrainedNode(draft, slotTasks);
     }
 
-    private boolean isUpdating(Place place) {
-        return !Replacement.pendingReplacements(draft, service, place).isEmpty();
+    private boolean isUpdating(SlotTasks slotTasks) {
+        return !Replacement.pendingReplacements(draft, service, slotTasks).isEmpty();
     }
 
-    private Stream<Place> unplaced() {
-        return draft.slotIndex(service).places().stream()
-                .filter(place -> SlotAvailability.lacksNode(place.newest())
-                        && place.occupants().size() > 1);
+    private Stream<SlotTasks> unplaced() {
+        return draft.slotIndex(service).tasksBySlot().stream()
+                .filter(slotTasks -> SlotAvailability.lacksNode(slotTasks.newest())
+                        && slotTasks.occupants().size() > 1);
     }
 
     /** A failed replacement gives up its share of the parallelism, but its next attempt can still stop the old task. */
@@ -151,27 +153,28 @@ final class ReplacementGate {
         if (next.after().isEmpty() || policy().parallelism() == 0) {
             return false;
         }
-        List<Task> starting = draft.slotIndex(service).places().stream()
+        List<Task> starting = draft.slotIndex(service).tasksBySlot().stream()
                 .filter(this::isDownForHandover)
-                .map(Place::newest)
+                .map(SlotTasks::newest)
                 .toList();
         return starting.size() >= policy().parallelism()
                 && (SlotHealth.restarts(next) > 0 || starting.stream().anyMatch(task -> SlotHealth.restarts(task) > 0));
     }
 
-    private boolean isDownForHandover(Place place) {
-        Task task = place.newest();
-        if (task.after().isEmpty() || !task.alive() || Replacement.hasServingTask(draft, place)) {
+    private boolean isDownForHandover(SlotTasks slotTasks) {
+        Task task = slotTasks.newest();
+        if (task.after().isEmpty() || !task.alive() || Replacement.hasServingTask(draft, slotTasks)) {
             return false;
         }
-        boolean followsCrash = place.tasks().stream()
+        boolean followsCrash = slotTasks.tasks().stream()
                 .anyMatch(other ->
                         other.id().equals(task.after().get()) && other.phase().failure());
         return !followsCrash
                 && task.occupiesSlot()
                 && task.node().isPresent()
                 && !draft.isLost(task.node())
-                && !SlotRolloutStates.hasPassed(draft, service, ProgressDeadline.of(draft.spec(service), place, task));
+                && !SlotRolloutStates.hasPassed(
+                        draft, service, ProgressDeadline.of(draft.spec(service), slotTasks, task));
     }
 
     /** The order of the service's current spec, which may be newer than that of its tasks. */
@@ -189,8 +192,8 @@ final class ReplacementGate {
      * The surplus slots that keep serving for now. Those of a global service stay on nodes that its constraints now
      * exclude, until its tasks work on the others. A drained node's task is not replaced, so it is not kept.
      */
-    List<Place> retainedSlots(Slots slots) {
-        List<Place> leaving =
+    List<SlotTasks> retainedSlots(Slots slots) {
+        List<SlotTasks> leaving =
                 slots.surplus().stream().filter(this::servesOnUndrainedNode).toList();
         if (leaving.isEmpty() || draft.spec(service).mode().job()) {
             return List.of();
@@ -206,7 +209,7 @@ final class ReplacementGate {
         }
         if (bridges
                 && slots.kept().stream()
-                        .flatMap(place -> place.occupants().stream())
+                        .flatMap(slotTasks -> slotTasks.occupants().stream())
                         .anyMatch(this::isOutdated)) {
             return leaving;
         }
@@ -217,21 +220,21 @@ final class ReplacementGate {
     }
 
     /** Whether a global service has more tasks than the parallelism, but an update could stop all that remain at once. */
-    private boolean bridgesUpdate(Slots slots, List<Place> leaving) {
+    private boolean bridgesUpdate(Slots slots, List<SlotTasks> leaving) {
         int parallelism = policy().parallelism();
         if (!Slots.isUpdating(service) || slots.kept().size() > parallelism) {
             return false;
         }
         long updated = slots.kept().stream()
-                .filter(place ->
-                        place.tasks().stream().anyMatch(task -> task.desired() != Desired.REMOVE && isOutdated(task)))
+                .filter(slotTasks -> slotTasks.tasks().stream()
+                        .anyMatch(task -> task.desired() != Desired.REMOVE && isOutdated(task)))
                 .count();
         var surplus = new SurplusReplicas(draft, service, slots, policy());
         return updated > 0
                 && updated + leaving.size() > parallelism
                 && leaving.stream()
-                        .noneMatch(place -> surplus.sharesStorageWithOnlyReplica(
-                                place.occupants().getFirst()));
+                        .noneMatch(slotTasks -> surplus.sharesStorageWithOnlyReplica(
+                                slotTasks.occupants().getFirst()));
     }
 
     private boolean isOutdated(Task task) {
@@ -239,22 +242,22 @@ final class ReplacementGate {
     }
 
     /** As within a slot, the new tasks are prepared before the old ones stop. */
-    private boolean mayStopFirst(Slots slots, List<Place> leaving) {
+    private boolean mayStopFirst(Slots slots, List<SlotTasks> leaving) {
         return order() == Rollout.Order.STOP_FIRST
                 && Math.max(leaving.size(), slots.kept().size()) <= ReplacementBudget.freeSlots(policy(), 0)
                 && slots.missing().isEmpty()
                 && slots.kept().stream()
-                        .allMatch(place -> place.newest().phase().compareTo(Phase.READY) >= 0);
+                        .allMatch(slotTasks -> slotTasks.newest().phase().compareTo(Phase.READY) >= 0);
     }
 
     private static boolean isUnproven(SlotAvailability slot) {
         return slot.state() == State.ABSENT ? SlotAvailability.lacksNode(slot.task()) : slot.state() != State.PROVEN;
     }
 
-    private boolean servesOnUndrainedNode(Place place) {
-        return place.occupants().size() == 1
-                && Replacement.hasServingTask(draft, place)
-                && !Replacement.isOnDrainedNode(draft, place);
+    private boolean servesOnUndrainedNode(SlotTasks slotTasks) {
+        return slotTasks.occupants().size() == 1
+                && Replacement.hasServingTask(draft, slotTasks)
+                && !Replacement.isOnDrainedNode(draft, slotTasks);
     }
 
     private Permits permits() {
@@ -282,14 +285,14 @@ final class ReplacementGate {
 
     private ReplacementBudget moves() {
         if (moves.isEmpty()) {
-            moves = Optional.of(budgetOf(draft.slotIndex(service).places()));
+            moves = Optional.of(budgetOf(draft.slotIndex(service).tasksBySlot()));
         }
         return moves.get();
     }
 
-    private ReplacementBudget budgetOf(List<Place> places) {
+    private ReplacementBudget budgetOf(List<SlotTasks> tasksBySlot) {
         var budget = ReplacementBudget.ofMoves(
-                draft.spec(service), places, node -> draft.isLost(Optional.of(node)), draft.now());
+                draft.spec(service), tasksBySlot, node -> draft.isLost(Optional.of(node)), draft.now());
         budget.changesAt().ifPresent(time -> draft.wakeAt(service, time));
         return budget;
     }

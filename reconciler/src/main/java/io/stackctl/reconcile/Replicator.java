@@ -6,7 +6,7 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskId;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import io.stackctl.schedule.Slots;
 import io.stackctl.spec.Mode;
 import java.util.ArrayList;
@@ -20,7 +20,7 @@ final class Replicator implements Stage {
     public void run(TickDraft draft) {
         for (var service : draft.services()) {
             if (service.removing()) {
-                draft.slotIndex(service).places().forEach(place -> clearSlot(draft, place));
+                draft.slotIndex(service).tasksBySlot().forEach(slotTasks -> clearSlot(draft, slotTasks));
                 continue;
             }
             var spec = draft.spec(service);
@@ -30,15 +30,15 @@ final class Replicator implements Stage {
             var slots = Slots.current(
                     service,
                     spec,
-                    draft.slotIndex(service).places(),
+                    draft.slotIndex(service).tasksBySlot(),
                     draft.state().nodes());
             var held = service.stopped()
                     ? StopOrder.deferredSlots(draft, service, slots.surplus())
                     : new ReplacementGate(draft, service).retainedSlots(slots);
-            var heldSlots = new TreeSet<Slot>(held.stream().map(Place::slot).toList());
+            var heldSlots = new TreeSet<Slot>(held.stream().map(SlotTasks::slot).toList());
             slots.surplus().stream()
-                    .filter(place -> !heldSlots.contains(place.slot()))
-                    .forEach(place -> clearSlot(draft, place));
+                    .filter(slotTasks -> !heldSlots.contains(slotTasks.slot()))
+                    .forEach(slotTasks -> clearSlot(draft, slotTasks));
             if (spec.schedule().isPresent()) {
                 ScheduledRuns.startIfDue(draft, service, spec.schedule().get());
             } else {
@@ -53,8 +53,8 @@ final class Replicator implements Stage {
             return Integer.MAX_VALUE;
         }
         int active = 0;
-        for (var place : slots.kept()) {
-            active += place.occupants().stream().anyMatch(Task::alive) ? 1 : 0;
+        for (var slotTasks : slots.kept()) {
+            active += slotTasks.occupants().stream().anyMatch(Task::alive) ? 1 : 0;
         }
         return concurrent - active;
     }
@@ -87,16 +87,17 @@ final class Replicator implements Stage {
                         : TaskFactory.createWithPreviousSpec(draft, service, slot, after));
     }
 
-    private static Optional<TaskId> stoppingTask(Optional<Place> place) {
-        return place.map(Place::tasks)
+    private static Optional<TaskId> stoppingTask(Optional<SlotTasks> slotTasks) {
+        return slotTasks
+                .map(SlotTasks::tasks)
                 .flatMap(tasks -> tasks.reversed().stream().filter(Task::alive).findFirst())
                 .map(Task::id);
     }
 
     /** Removes all tasks of the slot. */
-    static void clearSlot(TickDraft draft, Place place) {
+    static void clearSlot(TickDraft draft, SlotTasks slotTasks) {
         var changes = new ArrayList<Change>();
-        for (var task : place.tasks()) {
+        for (var task : slotTasks.tasks()) {
             var leaving = TaskShutdown.begin(draft, task, Desired.REMOVE);
             if (!leaving.equals(task)) {
                 changes.add(new Change.PutTask(leaving));

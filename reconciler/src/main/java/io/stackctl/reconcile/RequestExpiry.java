@@ -1,9 +1,9 @@
 package io.stackctl.reconcile;
 
-import io.stackctl.cluster.Answered;
-import io.stackctl.cluster.Answers;
 import io.stackctl.cluster.Limits;
 import io.stackctl.cluster.RequestId;
+import io.stackctl.cluster.RequestResult;
+import io.stackctl.cluster.RequestResults;
 import io.stackctl.cluster.Revision;
 import java.time.Instant;
 import java.util.List;
@@ -17,7 +17,7 @@ final class RequestExpiry {
     private RequestExpiry() {}
 
     /** When the oldest results expire: immediately if there are too many, and empty if there are none. */
-    static Optional<Instant> nextExpiry(Answers results) {
+    static Optional<Instant> nextExpiry(RequestResults results) {
         if (results.size() > Limits.REQUESTS + Limits.REQUESTS_AT_ONCE) {
             return Optional.of(Instant.MIN);
         }
@@ -29,7 +29,7 @@ final class RequestExpiry {
     }
 
     /** The newest revision whose results expire now, along with all earlier results. Empty if none are due. */
-    static Optional<Revision> expiredThrough(Answers results, Instant now) {
+    static Optional<Revision> expiredThrough(RequestResults results, Instant now) {
         if (nextExpiry(results).filter(when -> !now.isBefore(when)).isEmpty()) {
             return Optional.empty();
         }
@@ -47,7 +47,7 @@ final class RequestExpiry {
         return through;
     }
 
-    private static Answered resultOf(Answers results, List<RequestId> requests) {
+    private static RequestResult resultOf(RequestResults results, List<RequestId> requests) {
         return results.get(requests.getFirst()).orElseThrow();
     }
 }

@@ -13,7 +13,7 @@ import io.stackctl.rollout.IgnoredFailures;
 import io.stackctl.rollout.RestartRules;
 import io.stackctl.rollout.Retry;
 import io.stackctl.rollout.SlotHealth;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import io.stackctl.spec.Restart;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.standby.StandbyPolicy;
@@ -31,36 +31,36 @@ final class Restarter implements Stage {
             if (service.removing()) {
                 continue;
             }
-            for (var place : draft.slotIndex(service).places()) {
-                for (var task : place.tasks()) {
+            for (var slotTasks : draft.slotIndex(service).tasksBySlot()) {
+                for (var task : slotTasks.tasks()) {
                     if (!task.alive() && task.occupiesSlot() && !Jobs.succeeded(task)) {
-                        replaceEnded(draft, service, place, task);
+                        replaceEnded(draft, service, slotTasks, task);
                     } else if (RestartRules.awaitsDelay(task, draft.now())) {
-                        DelayedRestarts.applyPolicy(draft, service, place, task);
+                        DelayedRestarts.applyPolicy(draft, service, slotTasks, task);
                     }
                 }
             }
         }
     }
 
-    private static void replaceEnded(TickDraft draft, Service service, Place place, Task ended) {
+    private static void replaceEnded(TickDraft draft, Service service, SlotTasks slotTasks, Task ended) {
         if (IgnoredFailures.appliesTo(draft.state(), service, ended)) {
             draft.put(TaskShutdown.markOutOfService(IgnoredFailures.marked(ended), Desired.SHUTDOWN));
-            stopOutdated(draft, service, place);
+            stopOutdated(draft, service, slotTasks);
             return;
         }
         var shutdown = new Change.PutTask(TaskShutdown.markOutOfService(ended, Desired.SHUTDOWN));
-        var next = hasReplacement(place, ended)
-                        || isSuperseded(draft, service, place, ended)
+        var next = hasReplacement(slotTasks, ended)
+                        || isSuperseded(draft, service, slotTasks, ended)
                         || ScheduledRuns.endsRetries(draft, service, ended)
                 ? Optional.<Task>empty()
-                : nextAttempt(draft, service, place, ended);
+                : nextAttempt(draft, service, slotTasks, ended);
         if (next.isPresent()) {
             draft.put(shutdown, new Change.PutTask(next.get()));
         } else {
             draft.put(shutdown);
             if (isCompletedRunOnceTask(draft, service, ended)) {
-                stopOutdated(draft, service, place);
+                stopOutdated(draft, service, slotTasks);
             }
         }
     }
@@ -76,8 +76,8 @@ final class Restarter implements Stage {
      * Stops the outdated tasks that the completed task was meant to replace. If they stayed, they would be replaced
      * again and the work would run twice.
      */
-    private static void stopOutdated(TickDraft draft, Service service, Place place) {
-        for (var task : place.tasks()) {
+    private static void stopOutdated(TickDraft draft, Service service, SlotTasks slotTasks) {
+        for (var task : slotTasks.tasks()) {
             if (task.occupiesSlot() && task.alive() && OutdatedTasks.isOutdated(draft, service, task)) {
                 draft.put(TaskShutdown.begin(draft, task, Desired.SHUTDOWN));
             }
@@ -85,8 +85,8 @@ final class Restarter implements Stage {
     }
 
     /** Whether a replacement for the ended task already exists. */
-    private static boolean hasReplacement(Place place, Task ended) {
-        for (var task : place.tasks()) {
+    private static boolean hasReplacement(SlotTasks slotTasks, Task ended) {
+        for (var task : slotTasks.tasks()) {
             if (task.occupiesSlot() && task.alive() && task.creationOrder().compareTo(ended.creationOrder()) > 0) {
                 return true;
             }
@@ -95,8 +95,8 @@ final class Restarter implements Stage {
     }
 
     /** Whether the ended task has an outdated spec and was meant to replace a task that still fills the slot. */
-    private static boolean isSuperseded(TickDraft draft, Service service, Place place, Task ended) {
-        for (var task : place.tasks()) {
+    private static boolean isSuperseded(TickDraft draft, Service service, SlotTasks slotTasks, Task ended) {
+        for (var task : slotTasks.tasks()) {
             if (task.occupiesSlot() && task.alive() && !task.id().equals(ended.id())) {
                 return OutdatedTasks.isOutdated(draft, service, ended);
             }
@@ -104,54 +104,54 @@ final class Restarter implements Stage {
         return false;
     }
 
-    private static Optional<Task> nextAttempt(TickDraft draft, Service service, Place place, Task ended) {
+    private static Optional<Task> nextAttempt(TickDraft draft, Service service, SlotTasks slotTasks, Task ended) {
         // If the ended task had to wait for a predecessor, its successor must wait too.
         Optional<TaskId> after = ended.after().map(_ -> ended.id());
-        var attempts = countEarlyFailure(draft, service, place, ended);
+        var attempts = countEarlyFailure(draft, service, slotTasks, ended);
         // Use the service's current restart policy, not that of the task's spec: the policy is updated in place.
         var spec = draft.spec(service);
         if (ended.phase() == Phase.ORPHANED) {
-            return returnsAfterInterruption(draft, spec, place, ended)
+            return returnsAfterInterruption(draft, spec, slotTasks, ended)
                     ? Optional.of(TaskFactory.nextAttempt(
                             draft,
                             service,
                             ended,
                             after,
                             draft.now(),
-                            carriedOver(draft, place, ended).early(attempts.early())))
+                            carriedOver(draft, slotTasks, ended).early(attempts.early())))
                     : Optional.empty();
         }
-        return Retry.of(spec, place, ended)
+        return Retry.of(spec, slotTasks, ended)
                 .map(retry -> TaskFactory.nextAttempt(
                         draft,
                         service,
                         ended,
                         after,
                         retry.notBefore(),
-                        BrokenSlots.attemptsAfter(place, ended, retry.attempts())
+                        BrokenSlots.attemptsAfter(slotTasks, ended, retry.attempts())
                                 .early(attempts.early())));
     }
 
     /** The restart counts for the successor of a task that did not end on its own. */
-    static Attempts carriedOver(TickDraft draft, Place place, Task task) {
+    static Attempts carriedOver(TickDraft draft, SlotTasks slotTasks, Task task) {
         Instant lastSeen =
                 draft.isLost(task.node()) ? draft.lastContact(task.node().orElseThrow()) : draft.now();
-        return SlotHealth.carriedOver(draft.spec(task), place, task, lastSeen);
+        return SlotHealth.carriedOver(draft.spec(task), slotTasks, task, lastSeen);
     }
 
     /** Whether a task that its host or engine interrupts gets a successor. */
-    static boolean returnsAfterInterruption(TickDraft draft, ServiceSpec spec, Place place, Task task) {
+    static boolean returnsAfterInterruption(TickDraft draft, ServiceSpec spec, SlotTasks slotTasks, Task task) {
         return RestartRules.canReschedule(spec.restart(), task)
                 || standbyKeepsItRunning(draft, spec, task)
-                || isInterruptedServer(draft, spec, place, task);
+                || isInterruptedServer(draft, spec, slotTasks, task);
     }
 
     /** The slot's earlier tasks count too, because the host may restart again before the task has begun to listen. */
-    static boolean isInterruptedServer(TickDraft draft, ServiceSpec spec, Place place, Task task) {
+    static boolean isInterruptedServer(TickDraft draft, ServiceSpec spec, SlotTasks slotTasks, Task task) {
         return DrainedServers.appliesTo(spec)
                 && !task.status().processExited()
                 && task.node().filter(draft.state().nodes()::contains).isPresent()
-                && place.tasks().stream()
+                && slotTasks.tasks().stream()
                         .anyMatch(other -> draft.spec(task).keepsTasksOf(draft.spec(other))
                                 && DrainedServers.hasServed(draft.spec(other), other));
     }
@@ -168,14 +168,14 @@ final class Restarter implements Stage {
      * Returns the ended task's attempt counters, with one more early failure if the task failed before it served or
      * within the rollout's monitor period. Resets that count if the current rollout did not create the task.
      */
-    private static Attempts countEarlyFailure(TickDraft draft, Service service, Place place, Task ended) {
+    private static Attempts countEarlyFailure(TickDraft draft, Service service, SlotTasks slotTasks, Task ended) {
         if (!(service.progress() instanceof Progress.Rolling rolling)) {
             return ended.attempts().early(0);
         }
         int before = ended.creationOrder().compareTo(rolling.startPosition()) < 0
                 ? 0
                 : ended.attempts().early();
-        int increment = RolloutMonitor.endedEarly(draft, service, rolling, place, ended) ? 1 : 0;
+        int increment = RolloutMonitor.endedEarly(draft, service, rolling, slotTasks, ended) ? 1 : 0;
         return ended.attempts().early(before + increment);
     }
 }

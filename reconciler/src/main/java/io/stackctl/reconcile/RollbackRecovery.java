@@ -1,7 +1,7 @@
 package io.stackctl.reconcile;
 
-import io.stackctl.cluster.Birth;
 import io.stackctl.cluster.Change;
+import io.stackctl.cluster.CreationOrder;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.Service;
@@ -18,7 +18,7 @@ import java.util.Optional;
  */
 final class RollbackRecovery {
     /** Precedes every task, so that each has to outlast the monitor period. */
-    private static final Birth LOG_START = new Birth(new Revision(0), 0);
+    private static final CreationOrder LOG_START = new CreationOrder(new Revision(0), 0);
 
     private RollbackRecovery() {}
 

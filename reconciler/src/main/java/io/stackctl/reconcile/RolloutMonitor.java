@@ -7,7 +7,7 @@ import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.Task;
 import io.stackctl.release.Release;
 import io.stackctl.rollout.SlotHealth;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import io.stackctl.spec.Restart;
 import io.stackctl.spec.Rollout;
 import io.stackctl.spec.ServiceSpec;
@@ -77,8 +77,8 @@ final class RolloutMonitor {
         return Release.of(draft.state(), service)
                         .filter(release -> hasConverged(release, service))
                         .isPresent()
-                && draft.slotIndex(service).places().stream()
-                        .flatMap(place -> place.occupants().stream())
+                && draft.slotIndex(service).tasksBySlot().stream()
+                        .flatMap(slotTasks -> slotTasks.occupants().stream())
                         .noneMatch(task -> OutdatedTasks.isOutdated(draft, service, task));
     }
 
@@ -101,8 +101,8 @@ final class RolloutMonitor {
     }
 
     /** Whether the task follows a crash and has not recovered yet. Schedules a tick for when it will have. */
-    static boolean isOnProbation(TickDraft draft, Service service, Place place, Task task) {
-        Optional<Duration> probation = SlotHealth.probation(draft.spec(service), place, task);
+    static boolean isOnProbation(TickDraft draft, Service service, SlotTasks slotTasks, Task task) {
+        Optional<Duration> probation = SlotHealth.probation(draft.spec(service), slotTasks, task);
         if (probation.isEmpty()) {
             return false;
         }
@@ -115,13 +115,14 @@ final class RolloutMonitor {
      * Whether the task ended on its own before it served, within the monitor period, or before it had recovered from an
      * earlier crash. A successful exit also counts, unless the restart policy lets tasks complete or runs them periodically.
      */
-    static boolean endedEarly(TickDraft draft, Service service, Progress.Rolling rolling, Place place, Task task) {
+    static boolean endedEarly(
+            TickDraft draft, Service service, Progress.Rolling rolling, SlotTasks slotTasks, Task task) {
         if (!countsAsFailure(draft.spec(service), task) || !isJudgedByRollout(draft, service, rolling, task)) {
             return false;
         }
         if (task.phase().failure()
                 && SlotHealth.isOnProbation(
-                        draft.spec(service), place, task, task.status().at())) {
+                        draft.spec(service), slotTasks, task, task.status().at())) {
             return true;
         }
         var monitor = policy(draft, service, rolling).monitor();

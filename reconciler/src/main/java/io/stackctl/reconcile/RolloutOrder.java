@@ -8,7 +8,7 @@ import io.stackctl.cluster.StackRevision;
 import io.stackctl.reconcile.DependencyGraph.Dependency;
 import io.stackctl.release.Release;
 import io.stackctl.rollout.SlotHealth;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import io.stackctl.spec.Rollout;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.ServiceSpec.Dependencies.Condition;
@@ -107,9 +107,10 @@ final class RolloutOrder {
     /** False for a service that only gets more replicas of the version that it already runs. */
     private boolean hasWorkToHoldBack(Service service) {
         return draft.spec(service).mode().job()
-                || draft.slotIndex(service).places().stream()
-                        .filter(Place::inUse)
-                        .map(place -> place.isOccupied() ? place.occupants().getFirst() : place.newest())
+                || draft.slotIndex(service).tasksBySlot().stream()
+                        .filter(SlotTasks::inUse)
+                        .map(slotTasks ->
+                                slotTasks.isOccupied() ? slotTasks.occupants().getFirst() : slotTasks.newest())
                         .anyMatch(task -> OutdatedTasks.isOutdated(draft, service, task));
     }
 
@@ -181,7 +182,7 @@ final class RolloutOrder {
                 .filter(rolling.startedAt()::isBefore)
                 .max(Comparator.naturalOrder())
                 .orElse(rolling.startedAt());
-        return from.plus(draft.spec(service).pace().progressDeadline());
+        return from.plus(draft.spec(service).timings().progressDeadline());
     }
 
     private boolean wasRollingBeforeThisTick(Service service) {
@@ -194,7 +195,7 @@ final class RolloutOrder {
     }
 
     private Instant rollbackDeadline(Service service, Progress.Rolling rolling) {
-        return rolling.startedAt().plus(draft.spec(service).pace().progressDeadline());
+        return rolling.startedAt().plus(draft.spec(service).timings().progressDeadline());
     }
 
     /**

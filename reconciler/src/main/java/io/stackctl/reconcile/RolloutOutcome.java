@@ -19,7 +19,7 @@ import io.stackctl.reconcile.DependencyGraph.Dependency;
 import io.stackctl.release.Release;
 import io.stackctl.rollout.SlotHealth;
 import io.stackctl.schedule.Constraints;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.Rollout;
 import java.util.ArrayList;
@@ -63,7 +63,11 @@ final class RolloutOutcome {
             return pause(draft, service, rolling, slots, rollbackRefused(pauseCause, refusals));
         }
         var rollback = new Progress.Rolling(
-                Progress.Direction.BACK, draft.now(), draft.nextBirth(), Optional.of(rollbackCause), rolling.slots());
+                Progress.Direction.BACK,
+                draft.now(),
+                draft.nextCreationOrder(),
+                Optional.of(rollbackCause),
+                rolling.slots());
         return ServicePlans.automaticRollback(draft.state(), service, rollback, draft.now());
     }
 
@@ -110,7 +114,7 @@ final class RolloutOutcome {
         for (var slotState : slots.all()) {
             if (slotState.stage() == SlotRolloutState.Stage.IN_WORK
                     && slotState.failure().isEmpty()) {
-                Replacement.pendingReplacements(draft, service, slotState.place())
+                Replacement.pendingReplacements(draft, service, slotState.slotTasks())
                         .forEach(task ->
                                 changes.add(new Change.PutTask(TaskShutdown.begin(draft, task, Desired.SHUTDOWN))));
             }
@@ -199,18 +203,18 @@ final class RolloutOutcome {
                 .orElseThrow();
         // The newest task may just be waiting to restart, so prefer the failed task's error.
         Optional<TaskError> error = example.failure()
-                .or(() -> lastExit(example.place()))
+                .or(() -> lastExit(example.slotTasks()))
                 .flatMap(RolloutOutcome::reason)
-                .or(() -> reason(example.place().newest()));
+                .or(() -> reason(example.slotTasks().newest()));
         return new RolloutCause.TasksNotStarted(count, error);
     }
 
-    private static Optional<Task> lastExit(Place place) {
-        Task newest = place.newest();
+    private static Optional<Task> lastExit(SlotTasks slotTasks) {
+        Task newest = slotTasks.newest();
         boolean restarting = newest.alive()
                 && SlotHealth.restarts(newest) > 0
                 && (newest.waitReason().isEmpty() || newest.waitsFor(WaitReason.RestartDelay.class));
-        return restarting ? SlotHealth.previousExit(place, newest) : Optional.empty();
+        return restarting ? SlotHealth.previousExit(slotTasks, newest) : Optional.empty();
     }
 
     private static Optional<TaskError> reason(Task task) {

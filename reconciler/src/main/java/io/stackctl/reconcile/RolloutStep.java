@@ -15,7 +15,7 @@ import io.stackctl.rollout.ReplacementBudget.Updatable;
 import io.stackctl.rollout.RestartRules;
 import io.stackctl.rollout.SlotAvailability;
 import io.stackctl.rollout.SlotHealth;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import io.stackctl.spec.Rollout;
 import io.stackctl.spec.project.ProjectLifecycle;
 import java.time.Duration;
@@ -80,12 +80,12 @@ final class RolloutStep {
         Replacement.dropUnneeded(draft, service);
 
         int canaryLimit = Canary.remainingSlots(draft, service); // Unlimited without a canary.
-        List<Place> toUpdate = canaryLimit > 0 ? candidates() : List.of();
+        List<SlotTasks> toUpdate = canaryLimit > 0 ? candidates() : List.of();
         Updatable updatable = ReplacementGate.updatable(draft, service, budget);
         if (updatable.withdraws() && withdrawReplacements()) {
             return;
         }
-        List<Place> idle = idleProjectSlots(toUpdate);
+        List<SlotTasks> idle = idleProjectSlots(toUpdate);
         if (!idle.isEmpty()) {
             // Nothing runs in these slots, so the parallelism does not apply.
             replaceBrokenFirst(draft, service, policy, idle, canaryLimit);
@@ -111,13 +111,13 @@ final class RolloutStep {
     }
 
     /** A slot that has no node would use up a canary without showing anything. */
-    private List<Place> candidates() {
-        List<Place> outdated = slots.inStage(SlotRolloutState.Stage.OUTDATED);
+    private List<SlotTasks> candidates() {
+        List<SlotTasks> outdated = slots.inStage(SlotRolloutState.Stage.OUTDATED);
         if (service.canary().isEmpty()) {
             return outdated;
         }
-        List<Place> placed = outdated.stream()
-                .filter(place -> !SlotAvailability.lacksNode(place.newest()))
+        List<SlotTasks> placed = outdated.stream()
+                .filter(slotTasks -> !SlotAvailability.lacksNode(slotTasks.newest()))
                 .toList();
         return placed.isEmpty() ? outdated : placed;
     }
@@ -131,7 +131,7 @@ final class RolloutStep {
                     || slot.wasAlreadyBroken()) {
                 continue;
             }
-            List<Task> tasks = slot.place().occupants();
+            List<Task> tasks = slot.slotTasks().occupants();
             boolean replacesOldTask = tasks.size() > 1 && OutdatedTasks.isOutdated(draft, service, tasks.getFirst());
             if (replacesOldTask && Replacement.isServing(draft, tasks.getFirst())) {
                 // A task that must not run twice stays in the history, which keeps the rollout from repeating it.
@@ -145,9 +145,9 @@ final class RolloutStep {
     }
 
     /** Fails the rollout once the budget allows no further slot, and the spec can no longer recover. */
-    private void replaceWithin(Updatable updatable, List<Place> toUpdate, int canaryLimit) {
+    private void replaceWithin(Updatable updatable, List<SlotTasks> toUpdate, int canaryLimit) {
         if (updatable.servingSlots() == 0
-                && toUpdate.stream().allMatch(place -> Replacement.hasServingTask(draft, place))) {
+                && toUpdate.stream().allMatch(slotTasks -> Replacement.hasServingTask(draft, slotTasks))) {
             finalFailure(updatable).ifPresent(this::fail);
             return;
         }
@@ -168,7 +168,7 @@ final class RolloutStep {
     }
 
     private boolean isInMonitorPeriod(SlotRolloutState slot) {
-        Task task = slot.place().newest();
+        Task task = slot.slotTasks().newest();
         return task.alive()
                 && task.attempts().early() == 0
                 && RolloutMonitor.createdByRollout(draft, service, rolling, task)
@@ -197,14 +197,14 @@ final class RolloutStep {
         return slots.all().stream()
                 .filter(slot -> slot.stage() == SlotRolloutState.Stage.FAILED_FOR_GOOD
                         && !slot.wasAlreadyBroken()
-                        && !endedUnderPreviousSpec(slot.place()))
+                        && !endedUnderPreviousSpec(slot.slotTasks()))
                 .count();
     }
 
-    private boolean endedUnderPreviousSpec(Place place) {
-        return place.endedBy(rolling.startedAt())
+    private boolean endedUnderPreviousSpec(SlotTasks slotTasks) {
+        return slotTasks.endedBy(rolling.startedAt())
                 && service.previous()
-                        .filter(previous -> place.newest().version().compareTo(previous) <= 0)
+                        .filter(previous -> slotTasks.newest().version().compareTo(previous) <= 0)
                         .isPresent();
     }
 
@@ -226,27 +226,28 @@ final class RolloutStep {
         return RolloutMonitor.releaseToRollBack(draft, service);
     }
 
-    private List<Place> idleProjectSlots(List<Place> toUpdate) {
+    private List<SlotTasks> idleProjectSlots(List<SlotTasks> toUpdate) {
         if (!ProjectLifecycle.applies(draft.spec(service))) {
             return List.of();
         }
         return toUpdate.stream()
-                .filter(place -> ProjectRollout.isIdle(draft, service, place))
+                .filter(slotTasks -> ProjectRollout.isIdle(draft, service, slotTasks))
                 .toList();
     }
 
     /** The dependency that keeps the rollout from replacing or starting a task. */
-    private Optional<Dependency> blockingDependency(List<Place> toUpdate) {
+    private Optional<Dependency> blockingDependency(List<SlotTasks> toUpdate) {
         if (order.rolloutOrder(service).isEmpty()) {
             return Optional.empty();
         }
         boolean needsToStartTask =
-                !toUpdate.isEmpty() || slots.all().stream().anyMatch(slot -> awaitsStart(slot.place()));
+                !toUpdate.isEmpty() || slots.all().stream().anyMatch(slot -> awaitsStart(slot.slotTasks()));
         return needsToStartTask ? order.blockingDependency(service) : Optional.empty();
     }
 
-    private boolean awaitsStart(Place place) {
-        return place.occupants().stream().anyMatch(task -> ProjectRollout.awaitsStart(draft, service, place, task));
+    private boolean awaitsStart(SlotTasks slotTasks) {
+        return slotTasks.occupants().stream()
+                .anyMatch(task -> ProjectRollout.awaitsStart(draft, service, slotTasks, task));
     }
 
     private void waitOrFail(Dependency dependency) {
@@ -296,7 +297,7 @@ final class RolloutStep {
                         draft.state(),
                         service,
                         rolling,
-                        slots.all().stream().map(SlotRolloutState::place).toList(),
+                        slots.all().stream().map(SlotRolloutState::slotTasks).toList(),
                         targets.warning())
                 .forEach(draft::put);
         draft.put(List.of(new Change.PutService(service.with(outcome))));
@@ -305,7 +306,7 @@ final class RolloutStep {
     /** A new task gets traffic before it listens if no other serves, so its ports are judged only now. */
     private Optional<RolloutCause> cutOffClients() {
         return slots.all().stream()
-                .map(slot -> slot.place().newest())
+                .map(slot -> slot.slotTasks().newest())
                 .filter(task -> Replacement.isServing(draft, task)
                         && RolloutMonitor.createdByRollout(draft, service, rolling, task))
                 .flatMap(task -> PortReadiness.cutOff(draft.state(), service, task).stream())
@@ -314,7 +315,8 @@ final class RolloutStep {
     }
 
     /** Replaces up to {@code limit} slots. Those that are not serving come first, because that causes no downtime. */
-    static void replaceBrokenFirst(TickDraft draft, Service service, Rollout policy, List<Place> outdated, int limit) {
+    static void replaceBrokenFirst(
+            TickDraft draft, Service service, Rollout policy, List<SlotTasks> outdated, int limit) {
         if (limit <= 0) {
             return;
         }
@@ -322,14 +324,14 @@ final class RolloutStep {
         var broken = new BrokenSlots(draft, service);
         var brokenFirst = new ArrayList<>(outdated);
         // A crash-looping task may be serving at this moment.
-        brokenFirst.sort(Comparator.comparing((Place place) -> Replacement.hasServingTask(draft, place))
-                .thenComparing(
-                        place -> !SlotHealth.isOnProbation(draft.spec(service), place, place.newest(), draft.now()))
+        brokenFirst.sort(Comparator.comparing((SlotTasks slotTasks) -> Replacement.hasServingTask(draft, slotTasks))
+                .thenComparing(slotTasks ->
+                        !SlotHealth.isOnProbation(draft.spec(service), slotTasks, slotTasks.newest(), draft.now()))
                 // A drain waits for these slots, but they may find no node, which would use up a canary.
-                .thenComparing(place -> Replacement.isOnDrainedNode(draft, place)
+                .thenComparing(slotTasks -> Replacement.isOnDrainedNode(draft, slotTasks)
                         == service.canary().isPresent()));
-        for (Place place : brokenFirst.subList(0, Math.min(limit, brokenFirst.size()))) {
-            Replacement.replace(draft, service, place, order, broken.attemptsOfReplacement(place));
+        for (SlotTasks slotTasks : brokenFirst.subList(0, Math.min(limit, brokenFirst.size()))) {
+            Replacement.replace(draft, service, slotTasks, order, broken.attemptsOfReplacement(slotTasks));
         }
     }
 }

@@ -8,7 +8,7 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Task;
 import io.stackctl.rollout.PortReadiness;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import java.time.Instant;
 
 /**
@@ -19,18 +19,18 @@ final class Router implements Stage {
     @Override
     public void run(TickDraft draft) {
         for (var service : draft.services()) {
-            for (var place : draft.slotIndex(service).places()) {
-                for (var task : place.tasks()) {
-                    route(draft, service, place, task);
+            for (var slotTasks : draft.slotIndex(service).tasksBySlot()) {
+                for (var task : slotTasks.tasks()) {
+                    route(draft, service, slotTasks, task);
                 }
             }
         }
     }
 
-    private static void route(TickDraft draft, Service service, Place place, Task task) {
+    private static void route(TickDraft draft, Service service, SlotTasks slotTasks, Task task) {
         switch (task.serving()) {
-            case Serving.Pending pending -> addWhenReady(draft, service, place, task, pending);
-            case Serving.In _ -> removeIfUnableToServe(draft, service, task);
+            case Serving.Pending pending -> addWhenReady(draft, service, slotTasks, task, pending);
+            case Serving.InRotation _ -> removeIfUnableToServe(draft, service, task);
             case Serving.Leaving(var since, var deadline, var end) -> {
                 if (unreachable(draft, task)) {
                     draft.put(TaskShutdown.markOutOfService(task, end));
@@ -40,7 +40,7 @@ final class Router implements Stage {
                 }
             }
             case Serving.Draining(var until, var end) -> {
-                Instant latest = draft.now().plus(draft.spec(service).pace().drain());
+                Instant latest = draft.now().plus(draft.spec(service).timings().drain());
                 if (unreachable(draft, task) || hasPassed(draft, service, until)) {
                     draft.put(TaskShutdown.markOutOfService(task, end));
                 } else if (latest.isBefore(until)) {
@@ -48,12 +48,12 @@ final class Router implements Stage {
                     draft.put(task.serving(new Serving.Draining(latest, end)));
                 }
             }
-            case Serving.Out _ -> {}
+            case Serving.OutOfRotation _ -> {}
         }
     }
 
     private static void addWhenReady(
-            TickDraft draft, Service service, Place place, Task task, Serving.Pending pending) {
+            TickDraft draft, Service service, SlotTasks slotTasks, Task task, Serving.Pending pending) {
         boolean requested = task.desired() == Desired.RUNNING || task.desired() == Desired.COMPLETE;
         if (!requested || task.phase() != Phase.RUNNING || cannotServe(task) || draft.isLost(task.node())) {
             if (pending.entering()) {
@@ -61,12 +61,12 @@ final class Router implements Stage {
             }
             return;
         }
-        if (!pending.entering() && awaitsReadiness(draft, service, place, task)) {
+        if (!pending.entering() && awaitsReadiness(draft, service, slotTasks, task)) {
             return;
         }
         if (!isForwarded(draft, service, task)
                 || (pending.entering() && draft.hasApplied(task.node().orElseThrow(), pending.since()))) {
-            draft.put(task.serving(new Serving.In(draft.revision())));
+            draft.put(task.serving(new Serving.InRotation(draft.revision())));
         } else if (pending.entering()) {
             draft.keepAwake(service);
         } else {
@@ -75,9 +75,9 @@ final class Router implements Stage {
     }
 
     /** If no other task serves, waiting could only prolong the outage. */
-    private static boolean awaitsReadiness(TickDraft draft, Service service, Place place, Task task) {
+    private static boolean awaitsReadiness(TickDraft draft, Service service, SlotTasks slotTasks, Task task) {
         boolean waits = PortReadiness.cutOff(draft.state(), service, task).isPresent()
-                || PortReadiness.presumedReadyAt(draft.state(), service, place, task)
+                || PortReadiness.presumedReadyAt(draft.state(), service, slotTasks, task)
                         .filter(time -> !hasPassed(draft, service, time))
                         .isPresent();
         return waits && othersServe(draft, service);
@@ -112,9 +112,9 @@ final class Router implements Stage {
     }
 
     private static boolean othersServe(TickDraft draft, Service service) {
-        for (var place : draft.slotIndex(service).places()) {
-            for (var task : place.tasks()) {
-                if (task.serving() instanceof Serving.In && task.alive() && !draft.isLost(task.node())) {
+        for (var slotTasks : draft.slotIndex(service).tasksBySlot()) {
+            for (var task : slotTasks.tasks()) {
+                if (task.serving() instanceof Serving.InRotation && task.alive() && !draft.isLost(task.node())) {
                     return true;
                 }
             }
@@ -123,7 +123,7 @@ final class Router implements Stage {
     }
 
     private static void drain(TickDraft draft, Service service, Task task, Desired end) {
-        var until = draft.now().plus(draft.spec(service).pace().drain());
+        var until = draft.now().plus(draft.spec(service).timings().drain());
         if (hasPassed(draft, service, until)) {
             draft.put(TaskShutdown.markOutOfService(task, end));
         } else {

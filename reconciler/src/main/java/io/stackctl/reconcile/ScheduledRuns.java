@@ -7,7 +7,7 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
 import io.stackctl.rollout.RestartRules;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import io.stackctl.spec.Schedule;
 import io.stackctl.spec.Schedule.Overlap;
 import java.time.Duration;
@@ -40,7 +40,7 @@ final class ScheduledRuns {
         var wallTime = wallTime(draft);
         var due = service.due().filter(known -> known.cronWithZone().equals(schedule.cronWithZone()));
         if (due.isPresent() && !wallTime.isBefore(due.get().at()) && !wouldRepeatLastRun(draft, schedule, due.get())) {
-            startRun(draft, service, schedule, draft.slotIndex(service).places());
+            startRun(draft, service, schedule, draft.slotIndex(service).tasksBySlot());
             return;
         }
         // If the clock was set back, an earlier scheduled time may be in the future again. That time is used only if
@@ -91,11 +91,11 @@ final class ScheduledRuns {
                         || draft.nextRun(schedule, at).filter(lastRun::isBefore).isPresent());
     }
 
-    private static void startRun(TickDraft draft, Service service, Schedule schedule, List<Place> places) {
+    private static void startRun(TickDraft draft, Service service, Schedule schedule, List<SlotTasks> tasksBySlot) {
         var changes = new ArrayList<Change>();
         changes.add(new Change.PutService(service.due(next(draft, schedule, wallTime(draft)))));
-        var active = places.stream()
-                .flatMap(place -> place.occupants().stream())
+        var active = tasksBySlot.stream()
+                .flatMap(slotTasks -> slotTasks.occupants().stream())
                 .filter(Task::alive)
                 .toList();
         switch (schedule.overlap()) {
@@ -105,7 +105,7 @@ final class ScheduledRuns {
                             .filter(task -> !draft.isLost(task.node()))
                             .forEach(task ->
                                     changes.add(new Change.PutTask(TaskShutdown.begin(draft, task, Desired.SHUTDOWN))));
-                    changes.add(newRun(draft, service, places));
+                    changes.add(newRun(draft, service, tasksBySlot));
                 }
             }
             case REPLACE -> {
@@ -114,14 +114,14 @@ final class ScheduledRuns {
                 // The new run takes the last run's slot and starts once that run has ended.
                 changes.add(
                         active.isEmpty()
-                                ? newRun(draft, service, places)
+                                ? newRun(draft, service, tasksBySlot)
                                 : new Change.PutTask(TaskFactory.create(
                                         draft,
                                         service,
                                         active.getLast().slot(),
                                         Optional.of(active.getLast().id()))));
             }
-            case ALLOW -> changes.add(newRun(draft, service, places));
+            case ALLOW -> changes.add(newRun(draft, service, tasksBySlot));
         }
         draft.put(changes);
     }
@@ -147,10 +147,10 @@ final class ScheduledRuns {
                                 .isPresent());
     }
 
-    private static Change newRun(TickDraft draft, Service service, List<Place> places) {
+    private static Change newRun(TickDraft draft, Service service, List<SlotTasks> tasksBySlot) {
         int number = 1;
-        for (var place : places) {
-            if (place.slot() instanceof Slot.Replica(int taken)) {
+        for (var slotTasks : tasksBySlot) {
+            if (slotTasks.slot() instanceof Slot.Replica(int taken)) {
                 number = Math.max(number, taken + 1);
             }
         }

@@ -7,7 +7,7 @@ import io.stackctl.reconcile.SlotRolloutState.Stage;
 import io.stackctl.release.rollback.Rollbacks;
 import io.stackctl.rollout.SlotAvailability.State;
 import io.stackctl.rollout.SlotHealth;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -28,9 +28,9 @@ final class SlotEvidence {
         if (slot.stage() == Stage.LEFT_OUT || !SlotHealth.isLongRunning(draft.spec(service))) {
             return slot;
         }
-        Place place = slot.place();
-        boolean onProbation = RolloutMonitor.isOnProbation(draft, service, place, task);
-        boolean blocked = slot.stage() != Stage.DONE && broken.isBlocked(place, task);
+        SlotTasks slotTasks = slot.slotTasks();
+        boolean onProbation = RolloutMonitor.isOnProbation(draft, service, slotTasks, task);
+        boolean blocked = slot.stage() != Stage.DONE && broken.isBlocked(slotTasks, task);
         Stage stage = slot.stage();
         boolean recovering = stage == Stage.DONE && onProbation && SlotHealth.restarts(task) > 0;
         if (recovering || (stage == Stage.IN_WORK && blocked)) {
@@ -43,7 +43,7 @@ final class SlotEvidence {
             } else if (stage == Stage.IN_WORK && broken.isStalled(task)) {
                 stage = Stage.WATCHED;
             }
-        } else if (onProbation && LateCrashes.isPersistent(draft, service, rolling, place, task)) {
+        } else if (onProbation && LateCrashes.isPersistent(draft, service, rolling, slotTasks, task)) {
             stage = Stage.FAILED_FOR_GOOD;
         }
         State state =
@@ -55,7 +55,7 @@ final class SlotEvidence {
             Stage stage, TickDraft draft, Service service, Progress.Rolling rolling, SlotRolloutState slot) {
         Task task = slot.availability().task();
         boolean serves = Replacement.isServing(draft, task);
-        if (serves && mayRepeatCrash(draft, service, slot.place())) {
+        if (serves && mayRepeatCrash(draft, service, slot.slotTasks())) {
             return State.ON_TRIAL;
         }
         if (stage == Stage.DONE || serves) {
@@ -67,9 +67,9 @@ final class SlotEvidence {
         return hadItsChance ? State.FAILING : State.STARTING;
     }
 
-    private static boolean mayRepeatCrash(TickDraft draft, Service service, Place place) {
-        Optional<Instant> trialEnd = SlotHealth.inheritedProbation(draft.spec(service), place)
-                .flatMap(probation -> place.newest().status().runningSince().map(since -> since.plus(probation)));
+    private static boolean mayRepeatCrash(TickDraft draft, Service service, SlotTasks slotTasks) {
+        Optional<Instant> trialEnd = SlotHealth.inheritedProbation(draft.spec(service), slotTasks)
+                .flatMap(probation -> slotTasks.newest().status().runningSince().map(since -> since.plus(probation)));
         return trialEnd.isPresent()
                 && !Rollbacks.restoresConvergedSpec(draft.state(), service)
                 && !SlotRolloutStates.hasPassed(draft, service, trialEnd.get());

@@ -9,7 +9,7 @@ import io.stackctl.cluster.Task;
 import io.stackctl.cluster.format.Feature;
 import io.stackctl.cluster.reason.Advice;
 import io.stackctl.schedule.Constraints;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.ServiceSpec;
@@ -46,13 +46,13 @@ final class SlotHomes {
     }
 
     /** Empty if the task may as well run on any node. {@code spec} is the current spec of its service. */
-    Optional<Home> of(ServiceSpec spec, Place place, Task task) {
+    Optional<Home> of(ServiceSpec spec, SlotTasks slotTasks, Task task) {
         if (!(task.slot() instanceof Slot.Replica(int number))
                 || !AnonymousVolumes.keepsWrittenData(spec)
                 || !Feature.WRITTEN_STORAGE.existsIn(draft.state().settings().format())) {
             return Optional.empty();
         }
-        List<Task> earlier = place.tasks().reversed().stream()
+        List<Task> earlier = slotTasks.tasks().reversed().stream()
                 .filter(other -> !other.equals(task) && other.node().isPresent())
                 .toList();
         if (earlier.isEmpty()) {

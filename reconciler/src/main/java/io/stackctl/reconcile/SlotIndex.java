@@ -4,7 +4,7 @@ import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Table;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskId;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -18,26 +18,26 @@ import java.util.TreeMap;
 final class SlotIndex {
     private static final Comparator<Task> OLDEST_FIRST = Comparator.comparing(Task::creationOrder);
 
-    private final TreeMap<Slot, Place> bySlot = new TreeMap<>();
+    private final TreeMap<Slot, SlotTasks> bySlot = new TreeMap<>();
     /** The cached list of all slots; cleared by every change. */
-    private Optional<List<Place>> places = Optional.empty();
+    private Optional<List<SlotTasks>> tasksBySlot = Optional.empty();
 
     private SlotIndex() {}
 
     static SlotIndex of(Table<TaskId, Task> table) {
         var index = new SlotIndex();
-        Place.all(table).forEach(place -> index.bySlot.put(place.slot(), place));
+        SlotTasks.all(table).forEach(slotTasks -> index.bySlot.put(slotTasks.slot(), slotTasks));
         return index;
     }
 
     /** A snapshot of the slots, in order. It does not reflect later changes. */
-    List<Place> places() {
-        var snapshot = places.orElseGet(() -> List.copyOf(bySlot.values()));
-        places = Optional.of(snapshot);
+    List<SlotTasks> tasksBySlot() {
+        var snapshot = tasksBySlot.orElseGet(() -> List.copyOf(bySlot.values()));
+        tasksBySlot = Optional.of(snapshot);
         return snapshot;
     }
 
-    Optional<Place> place(Slot slot) {
+    Optional<SlotTasks> place(Slot slot) {
         return Optional.ofNullable(bySlot.get(slot));
     }
 
@@ -49,8 +49,8 @@ final class SlotIndex {
             position++;
         }
         tasks.add(position, task);
-        bySlot.put(task.slot(), new Place(task.slot(), List.copyOf(tasks)));
-        places = Optional.empty();
+        bySlot.put(task.slot(), new SlotTasks(task.slot(), List.copyOf(tasks)));
+        tasksBySlot = Optional.empty();
     }
 
     void remove(Task task) {
@@ -58,14 +58,14 @@ final class SlotIndex {
         if (tasks.isEmpty()) {
             bySlot.remove(task.slot());
         } else {
-            bySlot.put(task.slot(), new Place(task.slot(), List.copyOf(tasks)));
+            bySlot.put(task.slot(), new SlotTasks(task.slot(), List.copyOf(tasks)));
         }
-        places = Optional.empty();
+        tasksBySlot = Optional.empty();
     }
 
     private List<Task> otherTasks(Task task) {
         var tasks = new ArrayList<Task>();
-        place(task.slot()).ifPresent(place -> tasks.addAll(place.tasks()));
+        place(task.slot()).ifPresent(slotTasks -> tasks.addAll(slotTasks.tasks()));
         tasks.removeIf(other -> other.key().equals(task.key()));
         return tasks;
     }

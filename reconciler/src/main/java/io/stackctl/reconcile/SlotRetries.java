@@ -7,7 +7,7 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
 import io.stackctl.rollout.SlotHealth;
 import io.stackctl.rollout.SlotUpdates;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import io.stackctl.spec.ServiceSpec;
 import java.time.Instant;
 import java.util.Optional;
@@ -18,9 +18,9 @@ final class SlotRetries {
 
     static void run(TickDraft draft, Service service, Progress.Rolling rolling) {
         ServiceSpec spec = draft.spec(service);
-        for (Place place : draft.slotIndex(service).places()) {
-            Task last = place.newest();
-            if (SlotUpdates.needsRetry(draft.state(), spec, rolling, place)) {
+        for (SlotTasks slotTasks : draft.slotIndex(service).tasksBySlot()) {
+            Task last = slotTasks.newest();
+            if (SlotUpdates.needsRetry(draft.state(), spec, rolling, slotTasks)) {
                 Attempts before = last.attempts();
                 Attempts next = last.phase().failure()
                         ? new Attempts(before.total() + 1, before.consecutive() + 1, 0, before.recent())
@@ -28,9 +28,9 @@ final class SlotRetries {
                 draft.put(TaskFactory.create(
                         draft,
                         service,
-                        place.slot(),
+                        slotTasks.slot(),
                         Optional.of(last.id()),
-                        BrokenSlots.attemptsAfter(place, last, next)));
+                        BrokenSlots.attemptsAfter(slotTasks, last, next)));
             } else if (isBackingOff(draft, last) && SlotHealth.isKeptRunning(spec)) {
                 skipBackoff(draft, service, rolling, last);
             }

@@ -3,7 +3,7 @@ package io.stackctl.reconcile;
 import io.stackctl.cluster.Task;
 import io.stackctl.rollout.SlotAvailability;
 import io.stackctl.rollout.SlotAvailability.Role;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import java.util.Optional;
 
 /**
@@ -16,8 +16,8 @@ record SlotRolloutState(SlotAvailability availability, Stage stage, Optional<Tas
         failure = failure.filter(_ -> availability.role() == Role.CURRENT);
     }
 
-    Place place() {
-        return availability.place();
+    SlotTasks slotTasks() {
+        return availability.slotTasks();
     }
 
     boolean wasAlreadyBroken() {
@@ -29,12 +29,14 @@ record SlotRolloutState(SlotAvailability availability, Stage stage, Optional<Tas
     }
 
     boolean lacksNode() {
-        return place().newest().occupiesSlot() && SlotAvailability.lacksNode(place().newest());
+        return slotTasks().newest().occupiesSlot()
+                && SlotAvailability.lacksNode(slotTasks().newest());
     }
 
     /** A replacement without a node gives way to the other slots, and passes the gate again before it gets one. */
     boolean usesParallelism() {
-        return (stage == Stage.IN_WORK && !(lacksNode() && place().occupants().size() > 1))
+        return (stage == Stage.IN_WORK
+                        && !(lacksNode() && slotTasks().occupants().size() > 1))
                 || isStartingSinceEarlierRollout();
     }
 

@@ -13,7 +13,7 @@ import io.stackctl.rollout.ReplacementBudget;
 import io.stackctl.rollout.SlotAvailability;
 import io.stackctl.rollout.SlotHealth;
 import io.stackctl.rollout.SlotUpdates;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import io.stackctl.spec.Restart;
 import io.stackctl.spec.Rollout;
 import io.stackctl.spec.project.ProjectLifecycle;
@@ -37,9 +37,9 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
     static SlotRolloutStates of(TickDraft draft, Service service, Progress.Rolling rolling, Duration delay) {
         var all = new ArrayList<SlotRolloutState>();
         var broken = new BrokenSlots(draft, service);
-        for (var place : SurplusReplicas.otherSlots(draft, service)) {
-            if (place.inUse() && !Replacement.isOnExcludedNode(draft, service, place)) {
-                all.add(of(draft, service, rolling, delay, broken, place));
+        for (var slotTasks : SurplusReplicas.otherSlots(draft, service)) {
+            if (slotTasks.inUse() && !Replacement.isOnExcludedNode(draft, service, slotTasks)) {
+                all.add(of(draft, service, rolling, delay, broken, slotTasks));
             }
         }
         return new SlotRolloutStates(UnplacedSlots.classify(draft, service, rolling, all));
@@ -82,13 +82,13 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
         return all.stream()
                 .flatMap(slot -> slot.failure().stream())
                 .findFirst()
-                .orElseGet(() -> suspects().getFirst().place().newest());
+                .orElseGet(() -> suspects().getFirst().slotTasks().newest());
     }
 
-    List<Place> inStage(SlotRolloutState.Stage stage) {
+    List<SlotTasks> inStage(SlotRolloutState.Stage stage) {
         return all.stream()
                 .filter(slotState -> slotState.stage() == stage)
-                .map(SlotRolloutState::place)
+                .map(SlotRolloutState::slotTasks)
                 .toList();
     }
 
@@ -98,10 +98,10 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
             Progress.Rolling rolling,
             Duration delay,
             BrokenSlots broken,
-            Place place) {
+            SlotTasks slotTasks) {
         Optional<Task> current = Optional.empty();
         boolean hasOutdatedTask = false;
-        for (var task : place.tasks()) {
+        for (var task : slotTasks.tasks()) {
             if (task.occupiesSlot()) {
                 boolean outdated = OutdatedTasks.isOutdated(draft, service, task);
                 hasOutdatedTask |= outdated;
@@ -110,12 +110,12 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
         }
         if (current.isPresent()) {
             SlotRolloutState slot =
-                    classifyCurrent(draft, service, rolling, delay, place, current.get(), hasOutdatedTask);
+                    classifyCurrent(draft, service, rolling, delay, slotTasks, current.get(), hasOutdatedTask);
             return SlotEvidence.ofLiveTask(draft, service, rolling, broken, slot, current.get());
         }
-        return lastAttempt(draft, service, rolling, place)
-                .map(task -> classifyEnded(draft, service, rolling, place, task))
-                .orElseGet(() -> classifyOutdated(draft, place));
+        return lastAttempt(draft, service, rolling, slotTasks)
+                .map(task -> classifyEnded(draft, service, rolling, slotTasks, task))
+                .orElseGet(() -> classifyOutdated(draft, slotTasks));
     }
 
     /** Classifies a slot that has an up-to-date task. {@code hasOutdatedTask} is true if it also has an outdated task. */
@@ -124,23 +124,24 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
             Service service,
             Progress.Rolling rolling,
             Duration delay,
-            Place place,
+            SlotTasks slotTasks,
             Task task,
             boolean hasOutdatedTask) {
         boolean created = RolloutMonitor.createdByRollout(draft, service, rolling, task);
         boolean serves = serves(draft, service, task);
-        if ((!serves && waitsForNodeSync(draft, service, place))
-                || (!LostSlots.hasDoneItsPart(draft, service, task) && LostSlots.isSkipped(draft, service, place))) {
+        if ((!serves && waitsForNodeSync(draft, service, slotTasks))
+                || (!LostSlots.hasDoneItsPart(draft, service, task)
+                        && LostSlots.isSkipped(draft, service, slotTasks))) {
             return new SlotRolloutState(
-                    SlotAvailability.outdated(place), SlotRolloutState.Stage.LEFT_OUT, Optional.empty());
+                    SlotAvailability.outdated(slotTasks), SlotRolloutState.Stage.LEFT_OUT, Optional.empty());
         }
-        var availability = SlotAvailability.ofTask(draft.spec(service), place, task, draft.now());
-        boolean overdue = !serves && isOverdue(draft, service, rolling, place, task);
+        var availability = SlotAvailability.ofTask(draft.spec(service), slotTasks, task, draft.now());
+        boolean overdue = !serves && isOverdue(draft, service, rolling, slotTasks, task);
         // A one-shot service may need several attempts, as its restart policy allows.
         boolean oneShot = ProjectLifecycle.isOneShot(draft.spec(service));
         boolean failed = created && ((task.attempts().early() > 0 && !oneShot) || overdue);
         var failure = failed
-                ? lastAttempt(draft, service, rolling, place).or(() -> Optional.of(task))
+                ? lastAttempt(draft, service, rolling, slotTasks).or(() -> Optional.of(task))
                 : Optional.<Task>empty();
         if (Jobs.succeeded(task)) {
             return new SlotRolloutState(availability, SlotRolloutState.Stage.DONE, Optional.empty());
@@ -150,7 +151,7 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
         }
         Rollout policy = RolloutMonitor.policy(draft, service, rolling);
         boolean betweenRuns = task.awaitsNextRun(draft.now())
-                || SlotHealth.followsCompletedRun(draft.spec(service), place, task, policy.monitor());
+                || SlotHealth.followsCompletedRun(draft.spec(service), slotTasks, task, policy.monitor());
         if (!hasOutdatedTask && betweenRuns) {
             // The update delay counts from the end of the first run, because it may be longer than any run.
             List<Instant> ends = task.attempts().recent();
@@ -179,8 +180,8 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
      * Whether this is a global service's slot on an out-of-sync node. The rollout skips such a slot, because it cannot
      * move to another node and must not block the others. Jobs are exempt because they need no traffic.
      */
-    private static boolean waitsForNodeSync(TickDraft draft, Service service, Place place) {
-        return place.slot() instanceof Slot.OnNode(var node)
+    private static boolean waitsForNodeSync(TickDraft draft, Service service, SlotTasks slotTasks) {
+        return slotTasks.slot() instanceof Slot.OnNode(var node)
                 && draft.outOfSync(node)
                 && !draft.spec(service).mode().job();
     }
@@ -199,8 +200,8 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
 
     /** Classifies a slot whose task from this rollout ended without a replacement. */
     private static SlotRolloutState classifyEnded(
-            TickDraft draft, Service service, Progress.Rolling rolling, Place place, Task task) {
-        var availability = SlotAvailability.ofTask(draft.spec(service), place, task, draft.now());
+            TickDraft draft, Service service, Progress.Rolling rolling, SlotTasks slotTasks, Task task) {
+        var availability = SlotAvailability.ofTask(draft.spec(service), slotTasks, task, draft.now());
         if (IgnoredFailures.isMarked(task)) {
             return new SlotRolloutState(
                     availability.with(SlotAvailability.State.PROVEN), SlotRolloutState.Stage.DONE, Optional.empty());
@@ -208,7 +209,7 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
         // A one-shot service is monitored until it ends.
         boolean failedEarly = ProjectLifecycle.isOneShot(draft.spec(service))
                 ? task.phase().failure() && RolloutMonitor.createdByRollout(draft, service, rolling, task)
-                : task.attempts().early() > 0 || RolloutMonitor.endedEarly(draft, service, rolling, place, task);
+                : task.attempts().early() > 0 || RolloutMonitor.endedEarly(draft, service, rolling, slotTasks, task);
         boolean succeeded = task.phase() == Phase.COMPLETE && !failedEarly;
         return new SlotRolloutState(
                 succeeded ? availability.with(SlotAvailability.State.PROVEN) : availability,
@@ -216,10 +217,10 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
                 failedEarly ? Optional.of(task) : Optional.empty());
     }
 
-    private static SlotRolloutState classifyOutdated(TickDraft draft, Place place) {
+    private static SlotRolloutState classifyOutdated(TickDraft draft, SlotTasks slotTasks) {
         return new SlotRolloutState(
-                SlotAvailability.outdated(place),
-                SlotUpdates.isReplaceable(draft.state(), place)
+                SlotAvailability.outdated(slotTasks),
+                SlotUpdates.isReplaceable(draft.state(), slotTasks)
                         ? SlotRolloutState.Stage.OUTDATED
                         : SlotRolloutState.Stage.LEFT_OUT,
                 Optional.empty());
@@ -229,12 +230,13 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
      * The newest ended task that this rollout created in the slot, and that was not removed. A withdrawn task that must
      * not run twice counts while it is still stopping.
      */
-    private static Optional<Task> lastAttempt(TickDraft draft, Service service, Progress.Rolling rolling, Place place) {
+    private static Optional<Task> lastAttempt(
+            TickDraft draft, Service service, Progress.Rolling rolling, SlotTasks slotTasks) {
         Optional<Task> lastAttempt = Optional.empty();
-        for (var task : place.tasks()) {
+        for (var task : slotTasks.tasks()) {
             boolean stopsForGood = !task.occupiesSlot()
                     && draft.spec(service).restart().condition() == Restart.Condition.NONE
-                    && place.isOccupied();
+                    && slotTasks.isOccupied();
             if ((!task.alive() || stopsForGood)
                     && task.desired() != Desired.REMOVE
                     && RolloutMonitor.createdByRollout(draft, service, rolling, task)) {
@@ -242,13 +244,13 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
             }
         }
         return lastAttempt.or(
-                () -> place.finalAttempt().filter(task -> !OutdatedTasks.isOutdated(draft, service, task)));
+                () -> slotTasks.finalAttempt().filter(task -> !OutdatedTasks.isOutdated(draft, service, task)));
     }
 
     /** Whether every node sends traffic to the task. */
     static boolean serves(TickDraft draft, Service service, Task task) {
         return task.alive()
-                && task.serving() instanceof Serving.In(var since)
+                && task.serving() instanceof Serving.InRotation(var since)
                 && since.compareTo(draft.appliedEverywhere(service)) <= 0;
     }
 
@@ -258,17 +260,17 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
      * immediately.
      */
     private static boolean isOverdue(
-            TickDraft draft, Service service, Progress.Rolling rolling, Place place, Task task) {
+            TickDraft draft, Service service, Progress.Rolling rolling, SlotTasks slotTasks, Task task) {
 
-        var progressDeadline = draft.spec(service).pace().progressDeadline();
+        var progressDeadline = draft.spec(service).timings().progressDeadline();
         boolean nextTooLate = SlotHealth.restarts(task) > 0
                 && draft.now().isBefore(task.notBefore())
                 && !task.notBefore().isBefore(task.createdAt().plus(progressDeadline));
         Instant limit = ProgressDeadline.of(
                 draft.spec(service), rolling, task, ProjectRollout.deadline(draft, service, rolling));
-        return !(task.serving() instanceof Serving.In)
+        return !(task.serving() instanceof Serving.InRotation)
                 && (nextTooLate || hasPassed(draft, service, limit))
-                && !new StartWaits(draft, service).suspendsDeadline(place, task);
+                && !new StartWaits(draft, service).suspendsDeadline(slotTasks, task);
     }
 
     /** Schedules a tick for that time if it has not passed. */

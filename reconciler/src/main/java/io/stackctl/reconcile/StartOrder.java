@@ -9,7 +9,7 @@ import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.WaitReason;
 import io.stackctl.reconcile.DependencyGraph.Dependency;
 import io.stackctl.release.Release;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import io.stackctl.spec.project.ProjectLifecycle;
 import io.stackctl.spec.project.SharedNamespaces;
 import java.util.Map;
@@ -55,12 +55,12 @@ final class StartOrder {
     }
 
     /** The dependency that the task waits for. */
-    Optional<Dependency> blockingDependency(Service service, Place place, Task task) {
+    Optional<Dependency> blockingDependency(Service service, SlotTasks slotTasks, Task task) {
         Optional<Dependency> blocking = blockingDependency(service);
         if (blocking.isEmpty()) {
             return blockingFirstStart(service);
         }
-        if (ProjectRollout.awaitsStart(draft, service, place, task)) {
+        if (ProjectRollout.awaitsStart(draft, service, slotTasks, task)) {
             return blocking;
         }
         // The replacement for a crashed or evicted task waits in only one case.
@@ -107,8 +107,8 @@ final class StartOrder {
         if (task.desired() != Desired.READY || !hasDependencies(service)) {
             return false;
         }
-        Place place = draft.slotIndex(service).place(task.slot()).orElseThrow();
-        Optional<Dependency> blocking = blockingDependency(service, place, task);
+        SlotTasks slotTasks = draft.slotIndex(service).place(task.slot()).orElseThrow();
+        Optional<Dependency> blocking = blockingDependency(service, slotTasks, task);
         if (blocking.isEmpty()) {
             // The wait reason is from an earlier tick, so the task is about to start.
             return task.waitsFor(WaitReason.Dependency.class);

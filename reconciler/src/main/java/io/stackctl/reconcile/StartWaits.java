@@ -6,7 +6,7 @@ import io.stackctl.cluster.Task;
 import io.stackctl.rollout.ProgressDeadline;
 import io.stackctl.rollout.SlotWait;
 import io.stackctl.rollout.SlotWait.Turn;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import io.stackctl.spec.ServiceSpec;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,22 +29,22 @@ final class StartWaits {
         this.spec = draft.spec(service);
     }
 
-    boolean suspendsDeadline(Place place, Task task) {
+    boolean suspendsDeadline(SlotTasks slotTasks, Task task) {
         // A task can wait for a dependency without having recorded that, for example while it has no node.
-        return SlotWait.of(place, task).stream().anyMatch(wait -> suspends(wait, place, task))
-                || suspends(new SlotWait.Dependency(), place, task)
+        return SlotWait.of(slotTasks, task).stream().anyMatch(wait -> suspends(wait, slotTasks, task))
+                || suspends(new SlotWait.Dependency(), slotTasks, task)
                 // The loss of a node is recorded only later in the tick.
                 || LostSlots.awaitsNode(draft, service, task);
     }
 
-    private boolean suspends(SlotWait wait, Place place, Task task) {
+    private boolean suspends(SlotWait wait, SlotTasks slotTasks, Task task) {
         return switch (wait) {
             case Turn turn ->
                 switch (turn) {
                     case PLACEMENT, FAILURES, PARALLELISM -> otherSlotsMakeProgress(task);
                     case PAUSE -> false;
                 };
-            case SlotWait.OldTask _ -> waitsForOldTask(place, task);
+            case SlotWait.OldTask _ -> waitsForOldTask(slotTasks, task);
             case SlotWait.LeaseExpiry _, SlotWait.Transfer _, SlotWait.LostNode _ -> true;
             case SlotWait.StorageWriter _ -> waitsForStoppingWriter(task);
             case SlotWait.Restore restore -> !restore.isStalled(draft.state());
@@ -54,8 +54,8 @@ final class StartWaits {
         };
     }
 
-    private boolean waitsForOldTask(Place place, Task task) {
-        return ProgressDeadline.behindOldTasks(spec, place, task, draft::spec)
+    private boolean waitsForOldTask(SlotTasks slotTasks, Task task) {
+        return ProgressDeadline.behindOldTasks(spec, slotTasks, task, draft::spec)
                 .filter(this::isAhead)
                 .isPresent();
     }
@@ -79,7 +79,7 @@ final class StartWaits {
                         : task.status().at())
                 .max(Comparator.naturalOrder())
                 .filter(progress ->
-                        isAhead(progress.plus(longestStop).plus(spec.pace().progressDeadline())))
+                        isAhead(progress.plus(longestStop).plus(spec.timings().progressDeadline())))
                 .isPresent();
     }
 

@@ -5,7 +5,7 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.WaitReason;
 import io.stackctl.reconcile.DependencyGraph.Dependency;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 
 /**
  * Starts a prepared task once its slot and its storage are free, its delay has elapsed and its service's dependencies
@@ -22,13 +22,13 @@ final class Starter implements Stage {
                 continue;
             }
             var replacements = new ReplacementGate(draft, service);
-            for (var place : draft.slotIndex(service).places()) {
-                if (!keepsOldTask(order, service, place)) {
-                    Handover.run(draft, service, replacements, place);
+            for (var slotTasks : draft.slotIndex(service).tasksBySlot()) {
+                if (!keepsOldTask(order, service, slotTasks)) {
+                    Handover.run(draft, service, replacements, slotTasks);
                 }
             }
-            for (var place : draft.slotIndex(service).places()) {
-                for (var task : place.tasks()) {
+            for (var slotTasks : draft.slotIndex(service).tasksBySlot()) {
+                for (var task : slotTasks.tasks()) {
                     if (LostSlots.recordWait(draft, service, task)) {
                         continue;
                     }
@@ -38,7 +38,7 @@ final class Starter implements Stage {
                             // wait can succeed, depends on other services.
                             draft.keepAwake(service);
                         }
-                        start(draft, order, writers, gate, service, place, task);
+                        start(draft, order, writers, gate, service, slotTasks, task);
                     }
                 }
             }
@@ -46,12 +46,13 @@ final class Starter implements Stage {
     }
 
     /** The old task serves for as long as its replacement waits for a dependency. */
-    private static boolean keepsOldTask(StartOrder order, Service service, Place place) {
-        var staying = place.occupants();
+    private static boolean keepsOldTask(StartOrder order, Service service, SlotTasks slotTasks) {
+        var staying = slotTasks.occupants();
         return staying.size() > 1
                 && staying.getFirst().desired() != Desired.READY
                 && order.rolloutOrder(service).isPresent()
-                && order.blockingDependency(service, place, staying.getLast()).isPresent();
+                && order.blockingDependency(service, slotTasks, staying.getLast())
+                        .isPresent();
     }
 
     private static void start(
@@ -60,9 +61,9 @@ final class Starter implements Stage {
             Writers writers,
             ReachabilityGate gate,
             Service service,
-            Place place,
+            SlotTasks slotTasks,
             Task task) {
-        var leaseHolder = Leases.blockingTask(draft, place, task);
+        var leaseHolder = Leases.blockingTask(draft, slotTasks, task);
         leaseHolder.ifPresent(holder -> Leases.wakeAtExpiry(draft, service, holder));
         if (draft.now().isBefore(task.notBefore())) {
             draft.wakeAt(service, task.notBefore());
@@ -74,12 +75,12 @@ final class Starter implements Stage {
         }
         boolean startsAfterOldTask = task.after().isPresent();
         boolean slotAllowsStart =
-                startsAfterOldTask ? isSlotFree(draft, place, task) : isScheduledOrOnlyTask(place, task);
+                startsAfterOldTask ? isSlotFree(draft, slotTasks, task) : isScheduledOrOnlyTask(slotTasks, task);
         if (leaseHolder.isPresent() || !slotAllowsStart) {
-            explainWaitForOldTask(draft, order, service, place, task);
+            explainWaitForOldTask(draft, order, service, slotTasks, task);
             return;
         }
-        var obstacle = order.blockingDependency(service, place, task)
+        var obstacle = order.blockingDependency(service, slotTasks, task)
                 .map(Dependency::waitReason)
                 .or(() -> writers.waitReason(task))
                 .or(() -> NamespaceJoins.waitReason(draft, task));
@@ -93,9 +94,9 @@ final class Starter implements Stage {
 
     /** An old task that is stopping explains the wait by itself. One that is kept for a dependency does not. */
     private static void explainWaitForOldTask(
-            TickDraft draft, StartOrder order, Service service, Place place, Task task) {
-        if (keepsOldTask(order, service, place)) {
-            order.blockingDependency(service, place, task)
+            TickDraft draft, StartOrder order, Service service, SlotTasks slotTasks, Task task) {
+        if (keepsOldTask(order, service, slotTasks)) {
+            order.blockingDependency(service, slotTasks, task)
                     .ifPresent(dependency -> markWaiting(draft, service, task, dependency.waitReason()));
         } else if (StartOrder.isBlocked(task)) {
             draft.put(clearWaiting(draft, task));
@@ -128,8 +129,8 @@ final class Starter implements Stage {
      * Whether no older task fills the slot or may still be running. An older task on a different, lost node is ignored.
      * An unscheduled task still waits for it, because it could be assigned to that same node when the node returns.
      */
-    private static boolean isSlotFree(TickDraft draft, Place place, Task task) {
-        for (var other : place.tasks()) {
+    private static boolean isSlotFree(TickDraft draft, SlotTasks slotTasks, Task task) {
+        for (var other : slotTasks.tasks()) {
             boolean older = other.creationOrder().compareTo(task.creationOrder()) < 0;
             boolean mayRun = other.alive() && other.node().isPresent() && other.desired() != Desired.READY;
             boolean occupiesSlot = other.alive() && other.occupiesSlot();
@@ -145,7 +146,7 @@ final class Starter implements Stage {
      * Whether the task has a node or is the only active task of its slot. A start-first replacement must be scheduled
      * before it may start: if there is no room for both tasks, it must wait for the old task to stop.
      */
-    private static boolean isScheduledOrOnlyTask(Place place, Task task) {
-        return task.node().isPresent() || place.occupants().size() == 1;
+    private static boolean isScheduledOrOnlyTask(SlotTasks slotTasks, Task task) {
+        return task.node().isPresent() || slotTasks.occupants().size() == 1;
     }
 }

@@ -5,7 +5,7 @@ import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Task;
 import io.stackctl.release.Release;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import io.stackctl.spec.project.ProjectLifecycle;
 import java.util.List;
 import java.util.Optional;
@@ -20,12 +20,12 @@ final class StopOrder {
      * The slots of a stopped service that keep serving until its dependents have stopped. A task that ends meanwhile is
      * not replaced.
      */
-    static List<Place> deferredSlots(TickDraft draft, Service service, List<Place> surplus) {
+    static List<SlotTasks> deferredSlots(TickDraft draft, Service service, List<SlotTasks> surplus) {
         if (!service.stopped() || !ProjectLifecycle.applies(draft.spec(service))) {
             return List.of();
         }
         var serving = surplus.stream().filter(StopOrder::hasSingleServingTask).toList();
-        var deadline = service.updatedAt().plus(draft.spec(service).pace().progressDeadline());
+        var deadline = service.updatedAt().plus(draft.spec(service).timings().progressDeadline());
         if (serving.isEmpty() || !draft.now().isBefore(deadline) || !hasStoppingDependent(draft, service)) {
             return List.of();
         }
@@ -35,11 +35,11 @@ final class StopOrder {
         return serving;
     }
 
-    private static boolean hasSingleServingTask(Place place) {
-        var alive = place.tasks().stream().filter(Task::alive).toList();
+    private static boolean hasSingleServingTask(SlotTasks slotTasks) {
+        var alive = slotTasks.tasks().stream().filter(Task::alive).toList();
         return alive.size() == 1
                 && alive.getFirst().occupiesSlot()
-                && alive.getFirst().serving() instanceof Serving.In;
+                && alive.getFirst().serving() instanceof Serving.InRotation;
     }
 
     /**

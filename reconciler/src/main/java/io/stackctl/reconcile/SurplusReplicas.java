@@ -6,7 +6,7 @@ import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.WaitReason;
 import io.stackctl.rollout.SlotAvailability;
 import io.stackctl.rollout.SlotHealth;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import io.stackctl.schedule.Slots;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.Rollout;
@@ -35,25 +35,26 @@ final class SurplusReplicas {
     }
 
     /** The service's slots without its surplus replicas. */
-    static List<Place> otherSlots(TickDraft draft, Service service) {
-        List<Place> places = draft.slotIndex(service).places();
+    static List<SlotTasks> otherSlots(TickDraft draft, Service service) {
+        List<SlotTasks> tasksBySlot = draft.slotIndex(service).tasksBySlot();
         ServiceSpec spec = draft.spec(service);
         boolean mayHaveSurplus = Slots.isUpdating(service)
                 && spec.mode() instanceof Mode.Replicated(int replicas)
-                && places.size() > replicas;
+                && tasksBySlot.size() > replicas;
         return mayHaveSurplus
-                ? Slots.current(service, spec, places, draft.state().nodes()).kept()
-                : places;
+                ? Slots.current(service, spec, tasksBySlot, draft.state().nodes())
+                        .kept()
+                : tasksBySlot;
     }
 
     /** Which of the surplus slots stay. Each of those in {@code serving} has one task. */
-    List<Place> retained(List<Place> serving) {
+    List<SlotTasks> retained(List<SlotTasks> serving) {
         // A parallelism of 0 asks for all old tasks to stop together.
         if (!Slots.isUpdating(service) || !SlotHealth.isLongRunning(spec) || policy.parallelism() == 0) {
             return List.of();
         }
-        List<Place> candidates = serving.stream()
-                .filter(place -> canBridgeUpdate(place.occupants().getFirst()))
+        List<SlotTasks> candidates = serving.stream()
+                .filter(slotTasks -> canBridgeUpdate(slotTasks.occupants().getFirst()))
                 .toList();
         if (candidates.isEmpty() || slots.kept().isEmpty() || keptSlotsStayAvailable()) {
             return List.of();
@@ -84,17 +85,17 @@ final class SurplusReplicas {
                 || slots.kept().stream().anyMatch(this::hasProvenNewTask);
     }
 
-    private boolean servesWithOldTaskOnly(Place place) {
-        return Replacement.hasServingTask(draft, place)
-                && place.occupants().stream().allMatch(task -> OutdatedTasks.isOutdated(draft, service, task));
+    private boolean servesWithOldTaskOnly(SlotTasks slotTasks) {
+        return Replacement.hasServingTask(draft, slotTasks)
+                && slotTasks.occupants().stream().allMatch(task -> OutdatedTasks.isOutdated(draft, service, task));
     }
 
-    private boolean hasProvenNewTask(Place place) {
-        for (Task task : place.occupants()) {
+    private boolean hasProvenNewTask(SlotTasks slotTasks) {
+        for (Task task : slotTasks.occupants()) {
             if (OutdatedTasks.isOutdated(draft, service, task) || !Replacement.isServing(draft, task)) {
                 continue;
             }
-            SlotAvailability availability = SlotAvailability.ofTask(spec, place, task, draft.now());
+            SlotAvailability availability = SlotAvailability.ofTask(spec, slotTasks, task, draft.now());
             availability.until().ifPresent(time -> draft.wakeAt(service, time));
             if (availability.state() == SlotAvailability.State.PROVEN
                     && SlotRolloutStates.serves(draft, service, task)) {
@@ -106,7 +107,7 @@ final class SurplusReplicas {
 
     /** Another service of the stack counts too, because this rollout may be waiting for it. */
     private boolean isRoomNeeded() {
-        return slots.kept().stream().map(Place::newest).anyMatch(SurplusReplicas::lacksRoom)
+        return slots.kept().stream().map(SlotTasks::newest).anyMatch(SurplusReplicas::lacksRoom)
                 || draft.state()
                         .services()
                         .values()
@@ -137,8 +138,8 @@ final class SurplusReplicas {
     private boolean isRoomBeingFreed() {
         Optional<Task> evidence = RemovedFailure.of(draft, service);
         return slots.surplus().stream()
-                .filter(place -> !place.inUse())
-                .flatMap(place -> place.tasks().stream())
+                .filter(slotTasks -> !slotTasks.inUse())
+                .flatMap(slotTasks -> slotTasks.tasks().stream())
                 .anyMatch(task -> !draft.isLost(task.node()) && !evidence.equals(Optional.of(task)));
     }
 }

@@ -78,7 +78,7 @@ final class TaskFactory {
                 Desired.READY,
                 Status.of(Phase.NEW, draft.now(), "created"),
                 Serving.PENDING,
-                draft.nextBirth(),
+                draft.nextCreationOrder(),
                 draft.now(),
                 after,
                 notBefore,

@@ -22,11 +22,11 @@ final class TaskShutdown {
             return task.desired().compareTo(finalState) < 0 ? task.withDesiredState(finalState) : task;
         }
         return switch (task.serving()) {
-            case Serving.In _
+            case Serving.InRotation _
             when task.alive() && !draft.isLost(task.node()) ->
                 task.serving(
                         new Serving.Leaving(draft.revision(), draft.now().plus(Limits.ACKNOWLEDGE_WITHIN), finalState));
-            case Serving.In _, Serving.Pending _, Serving.Out _ -> markOutOfService(task, finalState);
+            case Serving.InRotation _, Serving.Pending _, Serving.OutOfRotation _ -> markOutOfService(task, finalState);
             case Serving.Leaving(var since, var deadline, var previousEnd) ->
                 previousEnd.compareTo(finalState) < 0
                         ? task.serving(new Serving.Leaving(since, deadline, finalState))

@@ -40,7 +40,7 @@ final class TickBatches {
     private Optional<ServiceId> previousCursor = Optional.empty();
 
     /**
-     * The earliest timer seen in this round. It is tracked here because {@link Memo} keeps only the timers of idle
+     * The earliest timer seen in this round. It is tracked here because {@link TickCache} keeps only the timers of idle
      * services.
      */
     private Optional<Instant> timer = Optional.empty();

@@ -1,8 +1,8 @@
 package io.stackctl.reconcile;
 
-import io.stackctl.cluster.Birth;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.CreationOrder;
 import io.stackctl.cluster.Ids;
 import io.stackctl.cluster.Limits;
 import io.stackctl.cluster.Node;
@@ -113,8 +113,8 @@ final class TickDraft {
         return ids;
     }
 
-    Birth nextBirth() {
-        return new Birth(revision(), nextOrdinal++);
+    CreationOrder nextCreationOrder() {
+        return new CreationOrder(revision(), nextOrdinal++);
     }
 
     /** Whether this tick examines the service or, for a deleted service, the objects that it left behind. */

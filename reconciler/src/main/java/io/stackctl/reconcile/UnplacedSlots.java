@@ -12,7 +12,7 @@ import io.stackctl.rollout.SlotAvailability.State;
 import io.stackctl.rollout.SlotHealth;
 import io.stackctl.rollout.Thresholds;
 import io.stackctl.schedule.Constraints;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.volume.VolumeMount;
 import java.time.Duration;
@@ -37,7 +37,7 @@ final class UnplacedSlots {
         this.othersInProgress = slots.stream().anyMatch(SlotRolloutState::usesParallelism);
         Duration delay = RolloutMonitor.policy(draft, service, rolling).delay();
         this.lastProgress = slots.stream()
-                .map(slot -> slot.place().newest())
+                .map(slot -> slot.slotTasks().newest())
                 .filter(task -> SlotHealth.restarts(task) == 0 && !OutdatedTasks.isOutdated(draft, service, task))
                 .flatMap(task -> task.status().runningSince().stream())
                 .max(Comparator.naturalOrder())
@@ -54,29 +54,30 @@ final class UnplacedSlots {
     }
 
     private SlotRolloutState classify(SlotRolloutState slot) {
-        Place place = slot.place();
-        Task task = place.newest();
+        SlotTasks slotTasks = slot.slotTasks();
+        Task task = slotTasks.newest();
         if (!slot.lacksNode() || !slot.isUpdated() || SlotHealth.restarts(task) > 0) {
             return slot;
         }
-        if (Replacement.hasServingTask(draft, place)
-                && !OutdatedTasks.isOutdated(draft, service, place.occupants().getFirst())) {
+        if (Replacement.hasServingTask(draft, slotTasks)
+                && !OutdatedTasks.isOutdated(
+                        draft, service, slotTasks.occupants().getFirst())) {
             // The slot has the spec, and only waits to move.
-            return new SlotRolloutState(SlotAvailability.outdated(place), Stage.LEFT_OUT, Optional.empty());
+            return new SlotRolloutState(SlotAvailability.outdated(slotTasks), Stage.LEFT_OUT, Optional.empty());
         }
         boolean unrelatedToSpec = slot.wasAlreadyBroken()
-                || Replacement.isOnDrainedNode(draft, place)
-                || LostSlots.hasLostItsTask(draft, place);
-        boolean specIsBlameless = (unrelatedToSpec && lastProgress.isPresent()) || wasAlreadyStranded(place);
+                || Replacement.isOnDrainedNode(draft, slotTasks)
+                || LostSlots.hasLostItsTask(draft, slotTasks);
+        boolean specIsBlameless = (unrelatedToSpec && lastProgress.isPresent()) || wasAlreadyStranded(slotTasks);
         if (specIsBlameless && needsOperator(task) && hasWaited(task, Thresholds.BLOCKED_GRACE)) {
             // A spec that has run nowhere still gets the failure action.
             Role role = lastProgress.isPresent() ? Role.ALREADY_BROKEN : Role.CURRENT;
             return new SlotRolloutState(
                     slot.availability().with(State.ABSENT).with(role), Stage.FAILED_FOR_GOOD, Optional.empty());
         }
-        if (Replacement.hasServingTask(draft, place)
+        if (Replacement.hasServingTask(draft, slotTasks)
                 && (slot.stage() == Stage.IN_WORK
-                        || !hasWaited(task, draft.spec(service).pace().progressDeadline()))) {
+                        || !hasWaited(task, draft.spec(service).timings().progressDeadline()))) {
             return new SlotRolloutState(
                     slot.availability().with(State.STARTING).with(Role.CURRENT), Stage.IN_WORK, Optional.empty());
         }
@@ -84,8 +85,8 @@ final class UnplacedSlots {
     }
 
     /** Whether the slot's old task must leave its node, and the previous spec would find no other node either. */
-    private boolean wasAlreadyStranded(Place place) {
-        Task old = place.occupants().getFirst();
+    private boolean wasAlreadyStranded(SlotTasks slotTasks) {
+        Task old = slotTasks.occupants().getFirst();
         if (!Replacement.isServing(draft, old)) {
             return false;
         }
@@ -97,7 +98,7 @@ final class UnplacedSlots {
                 .flatMap(draft.state().nodes()::get)
                 .filter(node -> !Constraints.match(spec.placement().constraints(), node))
                 .isPresent();
-        return (excluded || Replacement.isOnDrainedNode(draft, place))
+        return (excluded || Replacement.isOnDrainedNode(draft, slotTasks))
                 && spec.placement().equals(previous.placement())
                 && spec.resources().reservation().equals(previous.resources().reservation())
                 && spec.container().mounts().equals(previous.container().mounts())

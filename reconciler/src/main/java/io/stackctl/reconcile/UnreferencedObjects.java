@@ -218,7 +218,7 @@ final class UnreferencedObjects {
     static void expireRequestResults(TickDraft draft) {
         var results = draft.state().requests();
         RequestExpiry.expiredThrough(results, draft.now())
-                .ifPresent(through -> draft.put(new Change.RemoveAnswers(through)));
+                .ifPresent(through -> draft.put(new Change.RemoveRequestResults(through)));
         RequestExpiry.nextExpiry(draft.state().requests()).ifPresent(draft::wakeAt);
     }
 }

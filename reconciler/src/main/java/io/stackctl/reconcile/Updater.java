@@ -4,7 +4,7 @@ import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
 import io.stackctl.rollout.SlotUpdates;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import java.util.ArrayList;
 
 /**
@@ -36,17 +36,17 @@ final class Updater implements Stage {
      * Whether the replacement has exhausted its restart policy. Another replacement would reset the count and skip the
      * delay.
      */
-    private static boolean restartsExhausted(TickDraft draft, Service service, Place place) {
-        Task newest = place.newest();
+    private static boolean restartsExhausted(TickDraft draft, Service service, SlotTasks slotTasks) {
+        Task newest = slotTasks.newest();
         return newest.phase().failure() && !newest.shouldRun() && !OutdatedTasks.isOutdated(draft, service, newest);
     }
 
     /** Updates the slots that a rollout had to skip, such as those on a node that was paused at the time. */
     private static void updateSkippedSlots(TickDraft draft, Service service) {
-        var outdated = new ArrayList<Place>();
-        for (Place place : draft.slotIndex(service).places()) {
-            if (awaitsUpdate(draft, service, place)) {
-                outdated.add(place);
+        var outdated = new ArrayList<SlotTasks>();
+        for (SlotTasks slotTasks : draft.slotIndex(service).tasksBySlot()) {
+            if (awaitsUpdate(draft, service, slotTasks)) {
+                outdated.add(slotTasks);
             }
         }
         if (!outdated.isEmpty() && !draft.spec(service).mode().job()) {
@@ -55,11 +55,11 @@ final class Updater implements Stage {
         }
     }
 
-    private static boolean awaitsUpdate(TickDraft draft, Service service, Place place) {
-        return place.isOccupied()
-                && place.occupants().stream().allMatch(task -> OutdatedTasks.isOutdated(draft, service, task))
-                && SlotUpdates.isReplaceable(draft.state(), place)
-                && !Replacement.isOnExcludedNode(draft, service, place)
-                && !restartsExhausted(draft, service, place);
+    private static boolean awaitsUpdate(TickDraft draft, Service service, SlotTasks slotTasks) {
+        return slotTasks.isOccupied()
+                && slotTasks.occupants().stream().allMatch(task -> OutdatedTasks.isOutdated(draft, service, task))
+                && SlotUpdates.isReplaceable(draft.state(), slotTasks)
+                && !Replacement.isOnExcludedNode(draft, service, slotTasks)
+                && !restartsExhausted(draft, service, slotTasks);
     }
 }

@@ -8,7 +8,7 @@ import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import io.stackctl.spec.DataDirectory;
 import io.stackctl.spec.RunOnce;
 import io.stackctl.spec.ServiceSpec;
@@ -39,11 +39,11 @@ final class VolumeLocator implements Stage {
                 .sorted(Comparator.comparing(service -> VolumeMount.isOneOff(draft.spec(service))))
                 .toList();
         for (var service : services) {
-            var places = draft.slotIndex(service).places();
+            var tasksBySlot = draft.slotIndex(service).tasksBySlot();
             if (VolumeMount.isOneOff(draft.spec(service))) {
-                places.reversed().forEach(place -> locateJob(draft, place));
+                tasksBySlot.reversed().forEach(slotTasks -> locateJob(draft, slotTasks));
             } else {
-                places.forEach(place -> locate(draft, place));
+                tasksBySlot.forEach(slotTasks -> locate(draft, slotTasks));
             }
         }
     }
@@ -66,12 +66,12 @@ final class VolumeLocator implements Stage {
         }
     }
 
-    private static void locate(TickDraft draft, Place place) {
-        var staying = place.occupants();
+    private static void locate(TickDraft draft, SlotTasks slotTasks) {
+        var staying = slotTasks.occupants();
         if (staying.size() == 1 && runsOnReadyNode(draft, staying.getFirst())) {
             record(draft, staying.getFirst(), _ -> true);
-        } else if (place.inUse()) {
-            taskWithData(place).ifPresent(task -> record(draft, task, volume -> needsClaim(draft, volume, task)));
+        } else if (slotTasks.inUse()) {
+            taskWithData(slotTasks).ifPresent(task -> record(draft, task, volume -> needsClaim(draft, volume, task)));
         }
     }
 
@@ -79,8 +79,8 @@ final class VolumeLocator implements Stage {
      * Earlier runs may have been placed on a node without the data, so a job records only volumes that have no known
      * location.
      */
-    private static void locateJob(TickDraft draft, Place place) {
-        taskWithData(place)
+    private static void locateJob(TickDraft draft, SlotTasks slotTasks) {
+        taskWithData(slotTasks)
                 .ifPresent(task -> record(draft, task, volume -> volume.copies().isEmpty()));
     }
 
@@ -93,10 +93,10 @@ final class VolumeLocator implements Stage {
     }
 
     /** The oldest task that fills the slot, or else the last one that ran. */
-    private static Optional<Task> taskWithData(Place place) {
+    private static Optional<Task> taskWithData(SlotTasks slotTasks) {
         return Stream.concat(
-                        place.occupants().stream(),
-                        place.tasks().reversed().stream()
+                        slotTasks.occupants().stream(),
+                        slotTasks.tasks().reversed().stream()
                                 .filter(task -> task.status().container().isPresent()))
                 .filter(task -> task.node().isPresent())
                 .findFirst();

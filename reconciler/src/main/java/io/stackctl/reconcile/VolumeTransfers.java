@@ -28,11 +28,11 @@ final class VolumeTransfers implements Stage {
                 stopUnrepeatableRuns(draft, service);
                 // The replacement waits without a node until the transfer has ended, and is then placed with the data.
                 draft.slotIndex(service)
-                        .places()
-                        .forEach(place -> Replacement.suspend(
+                        .tasksBySlot()
+                        .forEach(slotTasks -> Replacement.suspend(
                                 draft,
                                 service,
-                                place,
+                                slotTasks,
                                 task -> usesVolumeInTransfer(draft, task) && !isUnrepeatableRun(draft, task)));
             }
         }

@@ -15,8 +15,8 @@ final class WriterHandover implements Stage {
             if (service.removing() || draft.spec(service).mode().job()) {
                 continue;
             }
-            for (var place : draft.slotIndex(service).places()) {
-                Replacement.suspend(draft, service, place, task -> {
+            for (var slotTasks : draft.slotIndex(service).tasksBySlot()) {
+                Replacement.suspend(draft, service, slotTasks, task -> {
                     if (task.desired() == Desired.READY || !writers.mayLoseStorage(task)) {
                         return false;
                     }

@@ -9,7 +9,7 @@ import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import io.stackctl.spec.AnonymousVolumeName;
 import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.ServiceSpec;
@@ -27,22 +27,22 @@ final class WrittenVolumeRecorder implements Stage {
     public void run(TickDraft draft) {
         for (Service service : draft.services()) {
             if (AnonymousVolumes.keepsWrittenData(draft.spec(service))) {
-                for (Place place : draft.slotIndex(service).places()) {
-                    for (Task task : place.tasks()) {
+                for (SlotTasks slotTasks : draft.slotIndex(service).tasksBySlot()) {
+                    for (Task task : slotTasks.tasks()) {
                         if (!task.status().writtenStorage().isEmpty()) {
-                            recordData(draft, service, place, task);
+                            recordData(draft, service, slotTasks, task);
                         }
                         if (!task.status().anonymousVolumes().isEmpty()) {
-                            recordRenewedVolumes(draft, service, place, task);
+                            recordRenewedVolumes(draft, service, slotTasks, task);
                         }
                     }
-                    cancelOverlap(draft, service, place);
+                    cancelOverlap(draft, service, slotTasks);
                 }
             }
         }
     }
 
-    private static void recordData(TickDraft draft, Service service, Place place, Task task) {
+    private static void recordData(TickDraft draft, Service service, SlotTasks slotTasks, Task task) {
         List<String> found = task.status().writtenStorage().entrySet().stream()
                 .filter(entry -> AnonymousVolumeName.parse(service.name(), entry.getValue())
                         .isPresent())
@@ -55,7 +55,7 @@ final class WrittenVolumeRecorder implements Stage {
             addPaths(draft, service, AnonymousVolumes.generationInNames(draft.spec(task)), found);
         }
         // VolumeLocator records only the slots that are in use, but the first report may be that of a task's removal.
-        if (task.desired() == Desired.REMOVE && task.node().isPresent() && isLastToRun(place, task)) {
+        if (task.desired() == Desired.REMOVE && task.node().isPresent() && isLastToRun(slotTasks, task)) {
             for (Change change : draft.volumes()
                     .records(
                             draft.state(),
@@ -76,8 +76,8 @@ final class WrittenVolumeRecorder implements Stage {
         }
     }
 
-    private static boolean isLastToRun(Place place, Task task) {
-        return place.tasks().stream()
+    private static boolean isLastToRun(SlotTasks slotTasks, Task task) {
+        return slotTasks.tasks().stream()
                 .noneMatch(other -> other.creationOrder().compareTo(task.creationOrder()) > 0
                         && other.status().runningSince().isPresent());
     }
@@ -103,7 +103,7 @@ final class WrittenVolumeRecorder implements Stage {
     }
 
     /** A volume that lasts for one release needs a record only while its replica has no task to show where it is. */
-    private static void recordRenewedVolumes(TickDraft draft, Service service, Place place, Task task) {
+    private static void recordRenewedVolumes(TickDraft draft, Service service, SlotTasks slotTasks, Task task) {
         if (!(task.slot() instanceof Slot.Replica(int number)) || task.node().isEmpty()) {
             return;
         }
@@ -118,7 +118,7 @@ final class WrittenVolumeRecorder implements Stage {
                         .toList()
                         .forEach(volume -> draft.put(new Change.RemoveVolume(volume.name())));
             }
-        } else if (task.desired() == Desired.REMOVE && isLastToRun(place, task)) {
+        } else if (task.desired() == Desired.REMOVE && isLastToRun(slotTasks, task)) {
             for (String name : new TreeSet<>(task.status().writtenStorage().values())) {
                 if (names.hasRenewed(name) && !draft.state().volumes().contains(name) && hasRoomForRecord(draft)) {
                     draft.put(new Change.PutVolume(LocalVolume.named(name).with(node, LocalVolume.Copy.CURRENT)));
@@ -135,8 +135,8 @@ final class WrittenVolumeRecorder implements Stage {
      * Removes a start-first replacement that was created just before the old task's data was reported. It could not have
      * that data, so the next replacement waits for the old task to stop.
      */
-    private static void cancelOverlap(TickDraft draft, Service service, Place place) {
-        List<Task> tasks = place.occupants();
+    private static void cancelOverlap(TickDraft draft, Service service, SlotTasks slotTasks) {
+        List<Task> tasks = slotTasks.occupants();
         if (tasks.size() != 2) {
             return;
         }

@@ -36,15 +36,15 @@ final class IdealNodes {
     private static final Revision EVERY_REVISION = new Revision(Long.MAX_VALUE);
 
     private final StackId stack;
-    private final NavigableMap<NodeId, Observed.NodeSight> ready = new TreeMap<>();
+    private final NavigableMap<NodeId, Observed.NodeObservation> ready = new TreeMap<>();
 
     IdealNodes(ClusterState state, StackId stack) {
         this.stack = stack;
-        var sight = new Observed.NodeSight(true, EVERY_REVISION, state.at());
+        var observation = new Observed.NodeObservation(true, EVERY_REVISION, state.at());
         state.nodes()
                 .values()
                 .filter(node -> node.status().state() == Node.State.READY)
-                .forEach(node -> ready.put(node.id(), sight));
+                .forEach(node -> ready.put(node.id(), observation));
     }
 
     static List<Service> servicesOf(ClusterState state, StackId stack) {
@@ -55,7 +55,7 @@ final class IdealNodes {
                 .toList();
     }
 
-    SortedMap<NodeId, Observed.NodeSight> sights() {
+    SortedMap<NodeId, Observed.NodeObservation> observations() {
         return ready;
     }
 

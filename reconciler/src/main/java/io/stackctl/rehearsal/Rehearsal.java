@@ -10,11 +10,11 @@ import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.Workload;
 import io.stackctl.plan.StackPlan;
-import io.stackctl.reconcile.Memo;
 import io.stackctl.reconcile.Observed;
 import io.stackctl.reconcile.Reconciler;
+import io.stackctl.reconcile.ScheduleEvaluator;
 import io.stackctl.reconcile.Tick;
-import io.stackctl.reconcile.Timetable;
+import io.stackctl.reconcile.TickCache;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -54,7 +54,7 @@ public final class Rehearsal {
     private final Stack stack;
     private final Consumer<ClusterState> observer;
     private final IdealNodes nodes;
-    private final Memo memo = new Memo();
+    private final TickCache tickCache = new TickCache();
     private final SortedSet<Workload> others;
     private final Instant start;
     private ClusterState state;
@@ -92,8 +92,9 @@ public final class Rehearsal {
         for (long work = tickWork(); work <= workLimit; work += tickWork()) {
             advance(nodes.reports(state, now), now);
             now = Collections.max(List.of(now, state.at()));
-            var observed = new Observed(now, start, nodes.sights(), Timetable.NONE, others, Duration.ZERO);
-            Tick tick = Reconciler.tick(state, observed, this::nextId, memo);
+            var observed =
+                    new Observed(now, start, nodes.observations(), ScheduleEvaluator.NONE, others, Duration.ZERO);
+            Tick tick = Reconciler.tick(state, observed, this::nextId, tickCache);
             if (tick.changes().stream().anyMatch(this::failsRollout)) {
                 return new Result(Ending.STALLED, state);
             }

@@ -9,7 +9,7 @@ import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskTable;
 import io.stackctl.rehearsal.Forecast.TaskChanges;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import io.stackctl.spec.Immutable;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -87,11 +87,11 @@ final class TaskStarts implements Consumer<ClusterState> {
     private SortedMap<Slot, Task> originals(ServiceId service) {
         return originals.computeIfAbsent(service, _ -> {
             var tasks = new TreeMap<Slot, Task>();
-            for (Place place : Place.all(before.tasks().of(service))) {
-                place.occupants().stream()
+            for (SlotTasks slotTasks : SlotTasks.all(before.tasks().of(service))) {
+                slotTasks.occupants().stream()
                         .findFirst()
-                        .or(place::finalAttempt)
-                        .ifPresent(task -> tasks.put(place.slot(), task));
+                        .or(slotTasks::finalAttempt)
+                        .ifPresent(task -> tasks.put(slotTasks.slot(), task));
             }
             return tasks;
         });

@@ -146,7 +146,7 @@ public record Release(ClusterState cluster, Stack stack, StackRevision revision)
 
     private boolean hasCanary() {
         boolean afterPreDeploy =
-                revision.rest().flatMap(StackRevision.Rest::canary).isPresent();
+                revision.rest().flatMap(StackRevision.PendingDeploy::canary).isPresent();
         return afterPreDeploy || services().anyMatch(service -> service.canary().isPresent());
     }
 

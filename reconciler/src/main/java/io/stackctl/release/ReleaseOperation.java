@@ -36,7 +36,7 @@ public enum ReleaseOperation {
     /** The removal of a pre-deploy job before it has succeeded. */
     REMOVE_PRE_DEPLOY(CANCEL, APPLY, APPLY),
     RUN(APPLY, APPLY, APPLY),
-    /** The removal of a network, secret or config. {@link Claims} decides whether it is in use. */
+    /** The removal of a network, secret or config. {@link ReservedSpecs} decides whether it is in use. */
     REMOVE_OBJECT(APPLY, APPLY, APPLY),
     /** A node drain, rebalance, backup or restore. None of them changes a spec. */
     DRAIN_OR_REBALANCE(APPLY, APPLY, APPLY),

@@ -131,7 +131,7 @@ final class BlamedTasks {
         return service.tasks().stream()
                 .filter(task -> task.slot().equals(failed.slot())
                         && task.creationOrder().compareTo(failed.creationOrder()) > 0)
-                .anyMatch(task -> task.serving() instanceof Serving.In
+                .anyMatch(task -> task.serving() instanceof Serving.InRotation
                         || task.phase() == Phase.COMPLETE
                         || !(task.spec().equals(failed.spec()) || hasCurrentSpec(task, service)));
     }

@@ -3,7 +3,7 @@ package io.stackctl.report;
 import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Task;
 import io.stackctl.rollout.SlotHealth;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import java.util.List;
 
 /** Recognizes a rollout that failed only in replicas that were already broken, so that its version may be sound. */
@@ -16,14 +16,14 @@ public final class LastServingTask {
             return false;
         }
         List<Task> others = SlotView.slots(status, service).kept().stream()
-                .map(Place::newest)
+                .map(SlotTasks::newest)
                 .filter(task -> !task.slot().equals(failed.slot()) && !SlotHealth.inheritsFailures(task.attempts()))
                 .toList();
         return others.size() == 1 && servedBefore(others.getFirst(), failed);
     }
 
     private static boolean servedBefore(Task task, Task failed) {
-        return task.serving() instanceof Serving.In
+        return task.serving() instanceof Serving.InRotation
                 && !task.version().equals(failed.version())
                 && task.creationOrder().compareTo(failed.creationOrder()) < 0;
     }

@@ -17,7 +17,7 @@ import io.stackctl.rollout.ReplacementBudget;
 import io.stackctl.rollout.SlotHealth;
 import io.stackctl.rollout.SlotWait;
 import io.stackctl.rollout.TargetWait;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import io.stackctl.spec.Rollout;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.ServiceSpec.Dependencies.Condition;
@@ -121,7 +121,8 @@ public record RolloutWaits(StackStatus status, Optional<StackRevision> revision)
                 .anyMatch(service -> service.service().progress() instanceof Progress.Rolling rolling
                         && (delayEnd(service, rolling).isPresent()
                                 || waitsForDependency(service, new TreeSet<>())
-                                || Place.all(service.tasks()).stream().anyMatch(place -> isDeferred(service, place))));
+                                || SlotTasks.all(service.tasks()).stream()
+                                        .anyMatch(slotTasks -> isDeferred(service, slotTasks))));
     }
 
     /** Whether a direct or indirect dependency in a stack is rolling out, or is a migration that is running. */
@@ -150,11 +151,11 @@ public record RolloutWaits(StackStatus status, Optional<StackRevision> revision)
                 && delayEnd(service, rolling).isPresent();
     }
 
-    private boolean isDeferred(ServiceState service, Place place) {
-        Task task = place.newest();
+    private boolean isDeferred(ServiceState service, SlotTasks slotTasks) {
+        Task task = slotTasks.newest();
         return task.alive()
                 && task.occupiesSlot()
-                && SlotWait.of(place, task).stream().anyMatch(wait -> defers(service, wait));
+                && SlotWait.of(slotTasks, task).stream().anyMatch(wait -> defers(service, wait));
     }
 
     private boolean defers(ServiceState service, SlotWait wait) {
@@ -203,36 +204,37 @@ public record RolloutWaits(StackStatus status, Optional<StackRevision> revision)
         if (!(service.service().progress() instanceof Progress.Rolling rolling)) {
             return Optional.empty();
         }
-        List<Place> updated = Place.all(service.tasks()).stream()
-                .filter(place -> place.newest().alive()
-                        && place.newest().occupiesSlot()
-                        && place.newest().version().equals(service.service().version()))
+        List<SlotTasks> updated = SlotTasks.all(service.tasks()).stream()
+                .filter(slotTasks -> slotTasks.newest().alive()
+                        && slotTasks.newest().occupiesSlot()
+                        && slotTasks.newest().version().equals(service.service().version()))
                 .toList();
         // The rollout skips a global task on a lost node if it has a task elsewhere.
         boolean skipsLostNodes =
                 service.spec().mode().onEachNode() && !updated.stream().allMatch(RolloutWaits::isOnLostNode);
-        Optional<Place> starting = updated.stream()
-                .filter(place ->
-                        isOnLostNode(place) ? !skipsLostNodes : !(place.newest().serving() instanceof Serving.In))
+        Optional<SlotTasks> starting = updated.stream()
+                .filter(slotTasks -> isOnLostNode(slotTasks)
+                        ? !skipsLostNodes
+                        : !(slotTasks.newest().serving() instanceof Serving.InRotation))
                 .findFirst();
         if (starting.isPresent()) {
             return Optional.of(startWait(service, rolling, starting.get()));
         }
         return targetWait(service, rolling)
                 .or(() -> updated.stream()
-                        .flatMap(place -> monitorWait(service, rolling, place).stream())
+                        .flatMap(slotTasks -> monitorWait(service, rolling, slotTasks).stream())
                         .findFirst())
                 .or(() -> delayEnd(service, rolling)
                         .map(end -> "the delay before the next replica ends in " + until(end)));
     }
 
-    private static boolean isOnLostNode(Place place) {
-        return SlotWait.of(place, place.newest()).contains(new SlotWait.LostNode());
+    private static boolean isOnLostNode(SlotTasks slotTasks) {
+        return SlotWait.of(slotTasks, slotTasks.newest()).contains(new SlotWait.LostNode());
     }
 
-    private String startWait(ServiceState service, Progress.Rolling rolling, Place place) {
-        Task task = place.newest();
-        if (isOnLostNode(place)) {
+    private String startWait(ServiceState service, Progress.Rolling rolling, SlotTasks slotTasks) {
+        Task task = slotTasks.newest();
+        if (isOnLostNode(slotTasks)) {
             return label(task) + " waits for node "
                     + TaskDescriptions.hostname(task.node().orElseThrow(), status.nodes())
                     + ", which is down, until it returns or is removed";
@@ -253,7 +255,7 @@ public record RolloutWaits(StackStatus status, Optional<StackRevision> revision)
                         : " is " + TaskDescriptions.state(task, service))
                 + (reason.isEmpty() ? "" : " (" + reason + ")");
         boolean awaitsPermission = task.desired() == Desired.READY && task.phase() == Phase.READY;
-        if (awaitsPermission || task.waitsFor(WaitReason.Dependency.class) || isDeferred(service, place)) {
+        if (awaitsPermission || task.waitsFor(WaitReason.Dependency.class) || isDeferred(service, slotTasks)) {
             return state;
         }
         Optional<Instant> timeout = revision.flatMap(StackRevision::deadline)
@@ -278,7 +280,7 @@ public record RolloutWaits(StackStatus status, Optional<StackRevision> revision)
         Optional<Instant> end =
                 task.status().runningSince().map(since -> since.plus(limit)).filter(status.at()::isBefore);
         return service.tasks().stream()
-                .filter(other -> other.serving() instanceof Serving.In
+                .filter(other -> other.serving() instanceof Serving.InRotation
                         && !other.version().equals(task.version()))
                 .flatMap(other -> other.status().ports().reachable().stream())
                 .filter(port -> !ports.reachable().contains(port))
@@ -290,7 +292,7 @@ public record RolloutWaits(StackStatus status, Optional<StackRevision> revision)
     private Optional<String> targetWait(ServiceState service, Progress.Rolling rolling) {
         boolean keepsAllTasks =
                 service.previousSpec().filter(service.spec()::keepsTasksOf).isPresent();
-        Predicate<Task> kept = task -> task.serving() instanceof Serving.In
+        Predicate<Task> kept = task -> task.serving() instanceof Serving.InRotation
                 && (keepsAllTasks || task.version().equals(service.service().version()));
         boolean rollingBack =
                 rolling.isRestoring(revision.flatMap(StackRevision::restores).isPresent());
@@ -313,12 +315,12 @@ public record RolloutWaits(StackStatus status, Optional<StackRevision> revision)
         return new TargetWait.Member(service.service(), service.spec(), service.previousSpec(), service.tasks());
     }
 
-    private Optional<String> monitorWait(ServiceState service, Progress.Rolling rolling, Place place) {
+    private Optional<String> monitorWait(ServiceState service, Progress.Rolling rolling, SlotTasks slotTasks) {
         ServiceSpec spec = service.spec();
-        Task task = place.newest();
+        Task task = slotTasks.newest();
         boolean forward = rolling.direction() == Progress.Direction.FORWARD;
-        Optional<Duration> probation = SlotHealth.probation(spec, place, task)
-                .or(() -> SlotHealth.inheritedProbation(spec, place).filter(_ -> forward));
+        Optional<Duration> probation = SlotHealth.probation(spec, slotTasks, task)
+                .or(() -> SlotHealth.inheritedProbation(spec, slotTasks).filter(_ -> forward));
         Duration wait = probation.orElse(policy(service, rolling).monitor());
         return task.status()
                 .runningSince()
@@ -336,15 +338,15 @@ public record RolloutWaits(StackStatus status, Optional<StackRevision> revision)
         Predicate<NodeId> lost = id -> status.nodes().stream()
                 .noneMatch(node -> node.id().equals(id) && node.status().state() != Node.State.DOWN);
         return drained.flatMap(
-                node -> ReplacementBudget.holdingBack(service.spec(), Place.all(service.tasks()), lost, status.at())
+                node -> ReplacementBudget.holdingBack(service.spec(), SlotTasks.all(service.tasks()), lost, status.at())
                         .map(cause -> "the drain of " + node.description().hostname()
                                 + " is held until its failing task is up: " + TaskFailureCause.whyNotUp(cause)));
     }
 
     private static boolean servesOn(ServiceState service, Node node) {
         return service.tasks().stream()
-                .anyMatch(task ->
-                        task.serving() instanceof Serving.In && task.node().equals(Optional.of(node.id())));
+                .anyMatch(task -> task.serving() instanceof Serving.InRotation
+                        && task.node().equals(Optional.of(node.id())));
     }
 
     private String label(Task task) {

@@ -12,7 +12,7 @@ import io.stackctl.rollout.IgnoredFailures;
 import io.stackctl.rollout.RestartRules;
 import io.stackctl.rollout.ServiceVerdict;
 import io.stackctl.rollout.SlotHealth;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import io.stackctl.view.StackPhase;
 import java.time.Instant;
 import java.util.Comparator;
@@ -356,7 +356,7 @@ public record ServiceHealth(
             List<Task> history = service.tasks().stream()
                     .filter(other -> other.slot().equals(task.slot()))
                     .toList();
-            return ServiceVerdict.ofSlot(service.spec(), Place.all(history).getFirst(), now)
+            return ServiceVerdict.ofSlot(service.spec(), SlotTasks.all(history).getFirst(), now)
                     instanceof ServiceVerdict.CrashLooping;
         }
 

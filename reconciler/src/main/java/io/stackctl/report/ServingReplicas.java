@@ -57,7 +57,7 @@ public record ServingReplicas(String service, String shortName, long desired, Li
 
     private static boolean serves(Task task, Set<NodeId> downNodes) {
         return task.alive()
-                && task.serving() instanceof Serving.In
+                && task.serving() instanceof Serving.InRotation
                 && !task.status().processExited()
                 && task.node().filter(downNodes::contains).isEmpty();
     }

@@ -5,7 +5,7 @@ import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
 import io.stackctl.rollout.ServiceVerdict;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import io.stackctl.schedule.Slots;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -38,14 +38,14 @@ public record SlotView(Slot slot, Optional<Task> task, Optional<Task> failedPred
     }
 
     public static Slots slots(StackStatus status, ServiceState service) {
-        return Slots.current(service.service(), service.spec(), Place.all(service.tasks()), status.nodes());
+        return Slots.current(service.service(), service.spec(), SlotTasks.all(service.tasks()), status.nodes());
     }
 
     public static List<SlotView> of(StackStatus status, ServiceState service, Slots slots) {
         var views = new ArrayList<SlotView>();
-        for (var place : slots.kept()) {
-            if (ServiceVerdict.isAwaited(place, status.nodes())) {
-                views.add(of(service, place, status.at()));
+        for (var slotTasks : slots.kept()) {
+            if (ServiceVerdict.isAwaited(slotTasks, status.nodes())) {
+                views.add(of(service, slotTasks, status.at()));
             }
         }
         slots.missing()
@@ -54,11 +54,11 @@ public record SlotView(Slot slot, Optional<Task> task, Optional<Task> failedPred
         return List.copyOf(views);
     }
 
-    private static SlotView of(ServiceState service, Place place, Instant now) {
-        Task task = ServiceVerdict.currentTask(place);
+    private static SlotView of(ServiceState service, SlotTasks slotTasks, Instant now) {
+        Task task = ServiceVerdict.currentTask(slotTasks);
         boolean restarted =
                 task.alive() && task.occupiesSlot() && task.attempts().total() > 0;
-        var failure = place.tasks().reversed().stream()
+        var failure = slotTasks.tasks().reversed().stream()
                 .filter(other -> restarted && !other.alive())
                 .findFirst()
                 .filter(other -> other.phase().failure());
@@ -67,7 +67,7 @@ public record SlotView(Slot slot, Optional<Task> task, Optional<Task> failedPred
             case ServiceVerdict.Blocked _ -> task.alive() ? Stage.IN_PROGRESS : Stage.FAILED;
             case ServiceVerdict.Starting _, ServiceVerdict.CrashLooping _ -> Stage.IN_PROGRESS;
         };
-        return new SlotView(place.slot(), Optional.of(task), failure, stage);
+        return new SlotView(slotTasks.slot(), Optional.of(task), failure, stage);
     }
 
     /** Returns a label such as {@code task 3}, or {@code task on node-b} for a global service. */

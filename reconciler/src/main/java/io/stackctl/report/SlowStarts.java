@@ -6,7 +6,7 @@ import io.stackctl.cluster.Task;
 import io.stackctl.report.WaitAdvice.Topic;
 import io.stackctl.rollout.ProgressDeadline;
 import io.stackctl.rollout.SlotWait;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import io.stackctl.spec.Healthcheck;
 import io.stackctl.text.BriefDuration;
 import java.time.Duration;
@@ -25,23 +25,25 @@ record SlowStarts(StackStatus status, ServiceState service) {
     private static final int[] START_INTERVAL_API = {1, 44};
 
     Stream<WaitAdvice> advice() {
-        return Place.all(service.tasks()).stream()
-                .filter(place -> place.newest().alive() && place.newest().occupiesSlot())
-                .flatMap(place -> Stream.concat(
-                        SlotWait.of(place, place.newest()).stream().flatMap(wait -> about(wait, place).stream()),
-                        aboutHealthCheck(place.newest()).stream()));
+        return SlotTasks.all(service.tasks()).stream()
+                .filter(slotTasks ->
+                        slotTasks.newest().alive() && slotTasks.newest().occupiesSlot())
+                .flatMap(slotTasks -> Stream.concat(
+                        SlotWait.of(slotTasks, slotTasks.newest()).stream()
+                                .flatMap(wait -> about(wait, slotTasks).stream()),
+                        aboutHealthCheck(slotTasks.newest()).stream()));
     }
 
-    private Optional<WaitAdvice> about(SlotWait wait, Place place) {
+    private Optional<WaitAdvice> about(SlotWait wait, SlotTasks slotTasks) {
         return switch (wait) {
             case SlotWait.OldTask _ ->
-                place.tasks().stream()
+                slotTasks.tasks().stream()
                         .filter(ProgressDeadline::isStopping)
                         .findFirst()
-                        .flatMap(old -> aboutOldTask(old, place.newest()));
+                        .flatMap(old -> aboutOldTask(old, slotTasks.newest()));
             case SlotWait.LeaseExpiry _ ->
                 advise(Topic.LEASE, "the new task waits until the old task's lease expires; x-lease sets that time")
-                        .filter(_ -> hasWaited(place.newest(), TaskWaits.MIN_REPORTED_WAIT));
+                        .filter(_ -> hasWaited(slotTasks.newest(), TaskWaits.MIN_REPORTED_WAIT));
             // The advice belongs to the slot or the service that uses this time.
             case SlotWait.Turn _, SlotWait.Dependency _, SlotWait.NamespaceOwner _, SlotWait.StorageWriter _ ->
                 Optional.empty();
@@ -51,7 +53,7 @@ record SlowStarts(StackStatus status, ServiceState service) {
     }
 
     private Optional<WaitAdvice> aboutOldTask(Task old, Task next) {
-        Duration drain = service.spec().pace().drain();
+        Duration drain = service.spec().timings().drain();
         if (old.serving() instanceof Serving.Draining(Instant until, var _)) {
             boolean isLong = !status.at().isBefore(until.minus(drain).plus(TaskWaits.MIN_REPORTED_WAIT));
             return advise(
@@ -109,7 +111,7 @@ record SlowStarts(StackStatus status, ServiceState service) {
     }
 
     private String describeInterval(Duration interval) {
-        Duration deadline = service.spec().pace().progressDeadline();
+        Duration deadline = service.spec().timings().progressDeadline();
         return BriefDuration.of(interval)
                 + (interval.compareTo(deadline) >= 0
                         ? ", which is too late for the x-progress-deadline of " + BriefDuration.of(deadline)

@@ -42,7 +42,7 @@ public final class TaskDescriptions {
     /** Returns the task's state in a few words. */
     public static String state(Task task, ServiceState service) {
         if (task.alive() && task.phase() == Phase.RUNNING) {
-            return task.serving() instanceof Serving.In ? servingLabel(service) : "running, not serving yet";
+            return task.serving() instanceof Serving.InRotation ? servingLabel(service) : "running, not serving yet";
         }
         return task.phase() == Phase.NEW ? "pending" : task.phase().name().toLowerCase(Locale.ROOT);
     }

@@ -19,7 +19,7 @@ public final class TaskWaits {
     /** A prepared task beside one that still serves has not passed the replacement gate. */
     private static Optional<String> heldBack(Task task, List<Task> serviceTasks) {
         return serviceTasks.stream()
-                .filter(other -> other.slot().equals(task.slot()) && other.serving() instanceof Serving.In)
+                .filter(other -> other.slot().equals(task.slot()) && other.serving() instanceof Serving.InRotation)
                 .findFirst()
                 .map(old -> "waiting for the other replicas to be up before task " + old.id() + " is stopped");
     }

@@ -3,7 +3,7 @@ package io.stackctl.report;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Task;
 import io.stackctl.rollout.SlotWait;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -12,19 +12,24 @@ import java.util.Optional;
 final class UnreadyTasks {
     private UnreadyTasks() {}
 
-    /** {@code place} is empty, or such as {@code " on m1"}. */
+    /** {@code slotTasks} is empty, or such as {@code " on m1"}. */
     static String event(
-            Task task, ServiceState service, String place, List<Node> nodes, Instant now, Optional<String> recorded) {
+            Task task,
+            ServiceState service,
+            String slotTasks,
+            List<Node> nodes,
+            Instant now,
+            Optional<String> recorded) {
         if (task.attempts().early() > 0) {
-            return (task.alive() ? "keeps failing" : "kept failing") + place;
+            return (task.alive() ? "keeps failing" : "kept failing") + slotTasks;
         }
         Optional<String> reason =
                 recorded.or(() -> reason(task, service, nodes, now)).map(TaskDescriptions::oneLine);
         if (hasMissedDeadline(task, service, now)) {
-            return "was not serving within x-progress-deadline" + place
+            return "was not serving within x-progress-deadline" + slotTasks
                     + reason.map(": "::concat).orElse("");
         }
-        return "was not serving" + place + reason.map(": "::concat).orElse("; " + StoredCauses.UNKNOWN);
+        return "was not serving" + slotTasks + reason.map(": "::concat).orElse("; " + StoredCauses.UNKNOWN);
     }
 
     /** After a rollback, the deadline that applied is that of the previous spec. */
@@ -33,7 +38,7 @@ final class UnreadyTasks {
                 ? service.spec()
                 : service.previousSpec().orElse(service.spec());
         Instant end = task.alive() ? now : task.status().at();
-        return !end.isBefore(task.createdAt().plus(spec.pace().progressDeadline()));
+        return !end.isBefore(task.createdAt().plus(spec.timings().progressDeadline()));
     }
 
     private static Optional<String> reason(Task task, ServiceState service, List<Node> nodes, Instant now) {
@@ -42,7 +47,7 @@ final class UnreadyTasks {
                 .toList();
         return task.status()
                 .error()
-                .or(() -> Place.all(inSlot).stream()
+                .or(() -> SlotTasks.all(inSlot).stream()
                         .flatMap(slot -> SlotWait.of(slot, task).reversed().stream())
                         .flatMap(wait -> describe(wait, task, nodes).stream())
                         .findFirst())

@@ -8,7 +8,7 @@ import io.stackctl.release.Release;
 import io.stackctl.rollout.ServiceVerdict;
 import io.stackctl.rollout.SlotHealth;
 import io.stackctl.rollout.Thresholds;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import io.stackctl.spec.project.ProjectLifecycle;
 import java.util.ArrayList;
 import java.util.List;
@@ -126,10 +126,11 @@ public sealed interface Verdict {
     /** A replica that seemed to have recovered has crashed again. Its current run shows whether that is a loop. */
     private static boolean hasRelapsed(StackStatus status, ServiceState service) {
         return SlotHealth.isKeptRunning(service.spec())
-                && Place.all(service.tasks()).stream()
-                        .anyMatch(place -> place.newest().serving() instanceof Serving.In
-                                && place.newest().attempts().total() >= Thresholds.CRASH_LOOP
-                                && SlotHealth.isOnProbation(service.spec(), place, place.newest(), status.at()));
+                && SlotTasks.all(service.tasks()).stream()
+                        .anyMatch(slotTasks -> slotTasks.newest().serving() instanceof Serving.InRotation
+                                && slotTasks.newest().attempts().total() >= Thresholds.CRASH_LOOP
+                                && SlotHealth.isOnProbation(
+                                        service.spec(), slotTasks, slotTasks.newest(), status.at()));
     }
 
     /** Names the first service that does not work, and for which waiting is pointless. */
@@ -189,10 +190,11 @@ public sealed interface Verdict {
     /** A retry settles when its replicas have recovered, or when it gives up on them. */
     private static boolean hasUnrecoveredSlot(StackStatus status, ServiceState service) {
         return !ProjectLifecycle.applies(service.spec())
-                && Place.all(service.tasks()).stream()
-                        .filter(place -> place.isOccupied() && ServiceVerdict.isAwaited(place, status.nodes()))
-                        .anyMatch(place -> SlotHealth.isOnProbation(
-                                service.spec(), place, ServiceVerdict.currentTask(place), status.at()));
+                && SlotTasks.all(service.tasks()).stream()
+                        .filter(slotTasks ->
+                                slotTasks.isOccupied() && ServiceVerdict.isAwaited(slotTasks, status.nodes()))
+                        .anyMatch(slotTasks -> SlotHealth.isOnProbation(
+                                service.spec(), slotTasks, ServiceVerdict.currentTask(slotTasks), status.at()));
     }
 
     private static List<Fault> stoppedRollouts(StackStatus status) {

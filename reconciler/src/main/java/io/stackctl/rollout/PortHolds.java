@@ -74,7 +74,7 @@ final class PortHolds {
         }
         return Predecessors.of(state, state.tasks().of(service.id()).values(), task)
                 .or(() -> Predecessors.servingPeers(state, service).findFirst())
-                .filter(previous -> previous.serving() instanceof Serving.In
+                .filter(previous -> previous.serving() instanceof Serving.InRotation
                         || task.version().equals(service.version()))
                 .flatMap(previous -> PortLoss.firstConclusive(PortLoss.between(state, service, previous, ports)));
     }

@@ -11,7 +11,7 @@ import io.stackctl.cluster.reason.ListeningPorts;
 import io.stackctl.cluster.reason.TaskActivity;
 import io.stackctl.cluster.reason.TaskError;
 import io.stackctl.release.Release;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -87,8 +87,9 @@ public final class PortReadiness {
      * When a running replacement may serve although nothing shows that it is ready. Empty if it need not wait. The wait has
      * a limit, because the new version may not be meant to listen, or its agent may be unable to see its ports.
      */
-    public static Optional<Instant> presumedReadyAt(ClusterState state, Service service, Place place, Task task) {
-        return PortWaits.end(state, service, place, task);
+    public static Optional<Instant> presumedReadyAt(
+            ClusterState state, Service service, SlotTasks slotTasks, Task task) {
+        return PortWaits.end(state, service, slotTasks, task);
     }
 
     public static boolean isRestoring(ClusterState state, Service service) {

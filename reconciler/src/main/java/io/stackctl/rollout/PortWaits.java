@@ -4,7 +4,7 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.ListeningPorts;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import io.stackctl.spec.ServiceSpec;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,12 +19,12 @@ public final class PortWaits {
     private PortWaits() {}
 
     /** When the last of the waits that apply to the task ends. */
-    static Optional<Instant> end(ClusterState state, Service service, Place place, Task task) {
+    static Optional<Instant> end(ClusterState state, Service service, SlotTasks slotTasks, Task task) {
         ServiceSpec spec = state.spec(service);
         if (!SlotHealth.isLongRunning(spec) || spec.restart().periodic()) {
             return Optional.empty();
         }
-        return Predecessors.of(state, place.tasks().stream(), task)
+        return Predecessors.of(state, slotTasks.tasks().stream(), task)
                 .or(() -> Predecessors.servingPeers(state, service).findFirst())
                 .flatMap(previous -> Stream.concat(
                                 portWaitEnd(state, service, previous, task).stream(),
@@ -86,6 +86,6 @@ public final class PortWaits {
 
     /** The agent may have used half of the deadline, and waiting alone must not fail the task. */
     private static Duration longestWait(ServiceSpec spec) {
-        return spec.pace().progressDeadline().dividedBy(4);
+        return spec.timings().progressDeadline().dividedBy(4);
     }
 }

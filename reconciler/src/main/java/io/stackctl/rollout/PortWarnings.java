@@ -9,7 +9,7 @@ import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.ListeningPorts;
 import io.stackctl.cluster.reason.TaskWarning;
 import io.stackctl.port.TargetChange;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -26,24 +26,24 @@ public final class PortWarnings {
             ClusterState state,
             Service service,
             Progress.Rolling rolling,
-            List<Place> places,
+            List<SlotTasks> tasksBySlot,
             Optional<TargetChange> closedTarget) {
         if (PortReadiness.isRestoring(state, service) || (service.previous().isEmpty() && closedTarget.isEmpty())) {
             return List.of();
         }
-        return places.stream()
-                .filter(place -> place.newest().serving() instanceof Serving.In
-                        && place.newest().creationOrder().compareTo(rolling.startPosition()) >= 0)
-                .flatMap(place -> withWarning(state, service, place, closedTarget).stream())
+        return tasksBySlot.stream()
+                .filter(slotTasks -> slotTasks.newest().serving() instanceof Serving.InRotation
+                        && slotTasks.newest().creationOrder().compareTo(rolling.startPosition()) >= 0)
+                .flatMap(slotTasks -> withWarning(state, service, slotTasks, closedTarget).stream())
                 .toList();
     }
 
     private static Optional<Task> withWarning(
-            ClusterState state, Service service, Place place, Optional<TargetChange> closedTarget) {
-        Task task = place.newest();
+            ClusterState state, Service service, SlotTasks slotTasks, Optional<TargetChange> closedTarget) {
+        Task task = slotTasks.newest();
         Status status = task.status();
         ListeningPorts ports = status.ports();
-        Stream<String> losses = Predecessors.of(state, place.tasks().stream(), task).stream()
+        Stream<String> losses = Predecessors.of(state, slotTasks.tasks().stream(), task).stream()
                 .flatMap(previous -> Stream.concat(
                         PortLoss.between(state, service, previous, ports).stream(),
                         PortLoss.onSomeNetwork(previous, task)))

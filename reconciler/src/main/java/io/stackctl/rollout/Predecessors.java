@@ -29,7 +29,7 @@ final class Predecessors {
                 && (service.previous().isPresent() || rolling.direction() == Progress.Direction.BACK);
         boolean unfinished = edited || service.progress() instanceof Progress.Paused;
         return unfinished
-                ? state.tasks().of(service.id()).values().filter(task -> task.serving() instanceof Serving.In)
+                ? state.tasks().of(service.id()).values().filter(task -> task.serving() instanceof Serving.InRotation)
                 : Stream.empty();
     }
 }

@@ -5,7 +5,7 @@ import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Limits;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Task;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import io.stackctl.spec.ServiceSpec;
 import java.time.Duration;
 import java.time.Instant;
@@ -27,13 +27,13 @@ public final class ProgressDeadline {
     public static Instant of(ServiceSpec spec, Task task) {
         return Collections.max(List.of(
                         task.createdAt(), task.notBefore(), task.status().at()))
-                .plus(spec.pace().progressDeadline());
+                .plus(spec.timings().progressDeadline());
     }
 
     /** As {@link #of(ServiceSpec, Task)}, but allows for older tasks, which are assumed to have the spec's grace period. */
-    public static Instant of(ServiceSpec spec, Place place, Task task) {
+    public static Instant of(ServiceSpec spec, SlotTasks slotTasks, Task task) {
         Instant own = of(spec, task);
-        return behindOldTasks(spec, place, task, _ -> spec)
+        return behindOldTasks(spec, slotTasks, task, _ -> spec)
                 .filter(own::isBefore)
                 .orElse(own);
     }
@@ -43,16 +43,16 @@ public final class ProgressDeadline {
      * from when they should have been killed. Empty if the task waits for no such task.
      */
     public static Optional<Instant> behindOldTasks(
-            ServiceSpec spec, Place place, Task task, Function<Task, ServiceSpec> specs) {
+            ServiceSpec spec, SlotTasks slotTasks, Task task, Function<Task, ServiceSpec> specs) {
         if (task.desired() != Desired.READY || task.after().isEmpty()) {
             return Optional.empty();
         }
         List<Instant> deadlines = new ArrayList<>();
-        for (Task old : place.tasks()) {
+        for (Task old : slotTasks.tasks()) {
             if (isStopping(old)) {
                 deadlines.add(of(spec, task).plus(timeToStop(spec, specs.apply(old))));
             } else if (!old.alive() && old.status().at().isAfter(task.createdAt())) {
-                deadlines.add(old.status().at().plus(spec.pace().progressDeadline()));
+                deadlines.add(old.status().at().plus(spec.timings().progressDeadline()));
             }
         }
         return deadlines.stream().max(Comparator.naturalOrder());
@@ -66,13 +66,13 @@ public final class ProgressDeadline {
     /** The longest regular shutdown. The drain time changes in place, whereas a task keeps its grace period. */
     public static Duration timeToStop(ServiceSpec ofService, ServiceSpec ofTask) {
         return Limits.ACKNOWLEDGE_WITHIN
-                .plus(ofService.pace().drain())
+                .plus(ofService.timings().drain())
                 .plus(ofTask.container().stopGrace());
     }
 
     /** How long a service may keep crashing after its monitor period, once the rest of its stack is up. */
     public static Duration forLateCrashes(ServiceSpec spec) {
-        return spec.pace().progressDeadline().dividedBy(10);
+        return spec.timings().progressDeadline().dividedBy(10);
     }
 
     /**
@@ -89,7 +89,7 @@ public final class ProgressDeadline {
         Instant from = keepsFailing
                 ? failingSince(rolling, task.attempts())
                 : Collections.max(List.of(rolling.startedAt(), task.createdAt(), task.notBefore()));
-        Duration allowed = spec.pace().progressDeadline();
+        Duration allowed = spec.timings().progressDeadline();
         if (crashLooping || timeout.isEmpty()) {
             return from.plus(crashLooping ? allowed.dividedBy(2) : allowed);
         }

@@ -6,7 +6,7 @@ import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskKey;
 import io.stackctl.rollout.SlotAvailability.Role;
 import io.stackctl.rollout.SlotAvailability.State;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import io.stackctl.spec.Rollout;
 import io.stackctl.spec.ServiceSpec;
 import java.time.Instant;
@@ -53,18 +53,19 @@ public final class ReplacementBudget {
         }
     }
 
-    public static ReplacementBudget ofMoves(ServiceSpec spec, List<Place> places, Predicate<NodeId> lost, Instant now) {
-        List<SlotAvailability> slots = places.stream()
-                .filter(Place::inUse)
-                .map(place -> SlotAvailability.of(spec, place, lost, now))
+    public static ReplacementBudget ofMoves(
+            ServiceSpec spec, List<SlotTasks> tasksBySlot, Predicate<NodeId> lost, Instant now) {
+        List<SlotAvailability> slots = tasksBySlot.stream()
+                .filter(SlotTasks::inUse)
+                .map(slotTasks -> SlotAvailability.of(spec, slotTasks, lost, now))
                 .toList();
         return new ReplacementBudget(spec, spec.update(), slots.size(), slots, now);
     }
 
     /** The failed or hung task because of which no serving task may move now. */
     public static Optional<Task> holdingBack(
-            ServiceSpec spec, List<Place> places, Predicate<NodeId> lost, Instant now) {
-        ReplacementBudget budget = ofMoves(spec, places, lost, now);
+            ServiceSpec spec, List<SlotTasks> tasksBySlot, Predicate<NodeId> lost, Instant now) {
+        ReplacementBudget budget = ofMoves(spec, tasksBySlot, lost, now);
         return budget.failing.stream()
                 .findFirst()
                 .filter(_ -> budget.movable() == 0)
@@ -96,7 +97,7 @@ public final class ReplacementBudget {
      *
      * @param removed the spec's crash in a slot that was removed since
      */
-    public Updatable updatable(Predicate<Place> serves, Optional<Task> removed) {
+    public Updatable updatable(Predicate<SlotTasks> serves, Optional<Task> removed) {
         if (ignoresFailures()) {
             return Updatable.UNLIMITED;
         }
@@ -113,7 +114,7 @@ public final class ReplacementBudget {
         if (failure.isEmpty()) {
             return count(State.ON_TRIAL) > 0 ? new Updatable(0, false, failure) : Updatable.UNLIMITED;
         }
-        int spare = count(slot -> slot.role() == Role.OUTDATED && serves.test(slot.place())) - 1;
+        int spare = count(slot -> slot.role() == Role.OUTDATED && serves.test(slot.slotTasks())) - 1;
         if (spare < 0 || (removed.isPresent() && exceedsFailureRatio(count(SlotAvailability::countsAsFailure) + 1L))) {
             return new Updatable(0, true, failure);
         }
@@ -128,8 +129,8 @@ public final class ReplacementBudget {
 
     /** The task that crashed or hangs. One that could not be placed or prepared shows nothing. */
     private Optional<Task> failureAfterStart(SlotAvailability slot) {
-        Task task = slot.place().newest();
-        return SlotHealth.unrecoveredCrash(spec, slot.place(), task, now)
+        Task task = slot.slotTasks().newest();
+        return SlotHealth.unrecoveredCrash(spec, slot.slotTasks(), task, now)
                 .or(() -> Optional.of(task)
                         .filter(_ ->
                                 task.phase() == Phase.STARTING || task.status().unhealthy()));
@@ -213,7 +214,7 @@ public final class ReplacementBudget {
     private Optional<Instant> delayEnd(SlotAvailability slot) {
         Task task = slot.task();
         boolean replacement = task.after().isPresent()
-                || !slot.place().tasks().getFirst().id().equals(task.id());
+                || !slot.slotTasks().tasks().getFirst().id().equals(task.id());
         return task.status()
                 .runningSince()
                 .map(since -> since.plus(policy.delay()))

@@ -5,7 +5,7 @@ import io.stackctl.cluster.Limits;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Task;
 import io.stackctl.port.ClientStops;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import io.stackctl.spec.Restart;
 import io.stackctl.spec.ServiceSpec;
 import java.time.Instant;
@@ -22,17 +22,18 @@ public final class RestartRules {
     }
 
     /** Whether the slot has given up, although the spec's policy would have restarted it. */
-    public static boolean revives(ServiceSpec spec, Place place) {
-        return place.finalAttempt()
+    public static boolean revives(ServiceSpec spec, SlotTasks slotTasks) {
+        return slotTasks
+                .finalAttempt()
                 .filter(last -> allowsRestart(spec.restart(), spec.mode().job(), last))
                 .isPresent();
     }
 
     /** Whether nothing has run in a project's slot since that time, so that a deploy or a start gives it a new task. */
-    public static boolean isIdleSince(Place place, Instant time) {
-        return place.endedBy(time)
-                || (isStoppedByClient(place.newest())
-                        && !place.newest().status().at().isAfter(time));
+    public static boolean isIdleSince(SlotTasks slotTasks, Instant time) {
+        return slotTasks.endedBy(time)
+                || (isStoppedByClient(slotTasks.newest())
+                        && !slotTasks.newest().status().at().isAfter(time));
     }
 
     /** Whether the task keeps its slot after {@code docker stop}. */

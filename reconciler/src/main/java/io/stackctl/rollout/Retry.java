@@ -3,7 +3,7 @@ package io.stackctl.rollout;
 import io.stackctl.cluster.Attempts;
 import io.stackctl.cluster.Limits;
 import io.stackctl.cluster.Task;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import io.stackctl.spec.Restart;
 import io.stackctl.spec.ServiceSpec;
 import java.time.Duration;
@@ -23,14 +23,14 @@ public record Retry(Instant notBefore, Attempts attempts) {
     private static final Duration MIN_HISTORY_WINDOW = Duration.ofMinutes(5);
 
     /** Returns empty if the policy allows no further attempt. */
-    public static Optional<Retry> of(ServiceSpec spec, Place place, Task ended) {
+    public static Optional<Retry> of(ServiceSpec spec, SlotTasks slotTasks, Task ended) {
         Restart policy = spec.restart();
         if (!RestartRules.allowsRestart(policy, spec.mode().job(), ended)) {
             return Optional.empty();
         }
         var before = ended.attempts();
         var endedAt = ended.status().at();
-        int consecutive = SlotHealth.failuresAfter(spec, place, ended);
+        int consecutive = SlotHealth.failuresAfter(spec, slotTasks, ended);
         var attempts = new Attempts(
                 before.total() + 1,
                 consecutive,

@@ -41,7 +41,7 @@ public final class ScaleUps {
         boolean beganWithScaling =
                 earlier.stream().noneMatch(task -> task.version().equals(service.version()));
         long serving = earlier.stream()
-                .filter(task -> task.serving() instanceof Serving.In)
+                .filter(task -> task.serving() instanceof Serving.InRotation)
                 .count();
         return beganWithScaling && serving >= from;
     }

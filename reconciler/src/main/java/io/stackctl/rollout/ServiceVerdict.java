@@ -8,7 +8,7 @@ import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.WaitReason;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import io.stackctl.schedule.Slots;
 import io.stackctl.spec.Restart;
 import io.stackctl.spec.ServiceSpec;
@@ -37,35 +37,35 @@ public sealed interface ServiceVerdict {
         List<Node> down = nodes.stream()
                 .filter(node -> node.status().state() == Node.State.DOWN)
                 .toList();
-        Slots slots = Slots.current(service, spec, Place.all(tasks), nodes);
+        Slots slots = Slots.current(service, spec, SlotTasks.all(tasks), nodes);
         ServiceVerdict worst = slots.missing().isEmpty() ? new Idle() : new Starting();
-        boolean allDown = slots.kept().stream().allMatch(place -> isOnDownNode(currentTask(place), down));
-        for (Place place : slots.kept()) {
-            ServiceVerdict verdict = ofSlot(spec, place, now);
+        boolean allDown = slots.kept().stream().allMatch(slotTasks -> isOnDownNode(currentTask(slotTasks), down));
+        for (SlotTasks slotTasks : slots.kept()) {
+            ServiceVerdict verdict = ofSlot(spec, slotTasks, now);
             if ((verdict instanceof Up || verdict instanceof Starting)
                     && SlotHealth.isLongRunning(spec)
-                    && isOnDownNode(currentTask(place), down)) {
-                verdict = new Blocked(currentTask(place));
+                    && isOnDownNode(currentTask(slotTasks), down)) {
+                verdict = new Blocked(currentTask(slotTasks));
             }
-            if (verdict.severity(now) > worst.severity(now) && (allDown || isAwaited(place, nodes))) {
+            if (verdict.severity(now) > worst.severity(now) && (allDown || isAwaited(slotTasks, nodes))) {
                 worst = verdict;
             }
         }
         return worst;
     }
 
-    static ServiceVerdict ofSlot(ServiceSpec spec, Place place, Instant now) {
-        Task task = currentTask(place);
+    static ServiceVerdict ofSlot(ServiceSpec spec, SlotTasks slotTasks, Instant now) {
+        Task task = currentTask(slotTasks);
         ServiceVerdict atThisMoment = ofTask(spec, task, now);
-        if (!fillsSlot(task) || !isFailing(spec, place, task, now)) {
+        if (!fillsSlot(task) || !isFailing(spec, slotTasks, task, now)) {
             return atThisMoment;
         }
         if (SlotHealth.restarts(task) >= Thresholds.CRASH_LOOP) {
-            return new CrashLooping(SlotHealth.restarts(task), SlotHealth.previousExit(place, task));
+            return new CrashLooping(SlotHealth.restarts(task), SlotHealth.previousExit(slotTasks, task));
         }
         return atThisMoment instanceof Starting
                         && SlotHealth.isLongRunning(spec)
-                        && SlotAvailability.isStuck(spec, place, task, now)
+                        && SlotAvailability.isStuck(spec, slotTasks, task, now)
                 ? new Blocked(task)
                 : atThisMoment;
     }
@@ -75,7 +75,7 @@ public sealed interface ServiceVerdict {
         if (!fillsSlot(task)) {
             return afterExit(spec, task);
         }
-        if (task.serving() instanceof Serving.In && SlotHealth.isLongRunning(spec)) {
+        if (task.serving() instanceof Serving.InRotation && SlotHealth.isLongRunning(spec)) {
             return new Up();
         }
         if (task.awaitsNextRun(now)) {
@@ -89,18 +89,18 @@ public sealed interface ServiceVerdict {
     }
 
     /** The task that decides a slot's verdict. A live task ranks above a newer one that failed to replace it. */
-    static Task currentTask(Place place) {
-        for (Task task : place.tasks().reversed()) {
+    static Task currentTask(SlotTasks slotTasks) {
+        for (Task task : slotTasks.tasks().reversed()) {
             if (fillsSlot(task)) {
                 return task;
             }
         }
-        return place.newest();
+        return slotTasks.newest();
     }
 
     /** A global service's task on a node that is down or out of sync is not waited for. */
-    static boolean isAwaited(Place place, List<Node> nodes) {
-        return !(place.slot() instanceof Slot.OnNode(NodeId id))
+    static boolean isAwaited(SlotTasks slotTasks, List<Node> nodes) {
+        return !(slotTasks.slot() instanceof Slot.OnNode(NodeId id))
                 || nodes.stream()
                         .noneMatch(node -> node.id().equals(id)
                                 && (node.status().state() == Node.State.DOWN || node.isOutOfSync()));
@@ -137,9 +137,9 @@ public sealed interface ServiceVerdict {
     }
 
     /** A job has no probation, so its attempt counts as failing until it has run for a while. */
-    private static boolean isFailing(ServiceSpec spec, Place place, Task task, Instant now) {
+    private static boolean isFailing(ServiceSpec spec, SlotTasks slotTasks, Task task, Instant now) {
         if (SlotHealth.isLongRunning(spec)) {
-            return SlotAvailability.ofTask(spec, place, task, now).state() == SlotAvailability.State.FAILING;
+            return SlotAvailability.ofTask(spec, slotTasks, task, now).state() == SlotAvailability.State.FAILING;
         }
         return now.isBefore(task.status().runningSince().orElse(now).plus(Thresholds.MAX_WATCH));
     }

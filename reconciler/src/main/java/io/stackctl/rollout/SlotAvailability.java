@@ -5,7 +5,7 @@ import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.WaitReason;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import io.stackctl.spec.ServiceSpec;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,7 +18,7 @@ import java.util.function.Predicate;
  * @param task the task that decides the state
  * @param until when the state changes if nothing happens
  */
-public record SlotAvailability(Place place, State state, Role role, Task task, Optional<Instant> until) {
+public record SlotAvailability(SlotTasks slotTasks, State state, Role role, Task task, Optional<Instant> until) {
     /** What the slot's state shows about the service's spec. */
     public enum Role {
         CURRENT,
@@ -41,8 +41,13 @@ public record SlotAvailability(Place place, State state, Role role, Task task, O
         FAILING
     }
 
-    private SlotAvailability(Place place, State state, Task task, Optional<Instant> until) {
-        this(place, state, SlotHealth.wasAlreadyBroken(place, task) ? Role.ALREADY_BROKEN : Role.CURRENT, task, until);
+    private SlotAvailability(SlotTasks slotTasks, State state, Task task, Optional<Instant> until) {
+        this(
+                slotTasks,
+                state,
+                SlotHealth.wasAlreadyBroken(slotTasks, task) ? Role.ALREADY_BROKEN : Role.CURRENT,
+                task,
+                until);
     }
 
     /** Whether the scheduler has tried to place the task, and found no node. */
@@ -54,72 +59,73 @@ public record SlotAvailability(Place place, State state, Role role, Task task, O
     }
 
     /** Judges the slot by its newest task that can run. */
-    static SlotAvailability of(ServiceSpec spec, Place place, Predicate<NodeId> lost, Instant now) {
-        Task newest = place.newest();
+    static SlotAvailability of(ServiceSpec spec, SlotTasks slotTasks, Predicate<NodeId> lost, Instant now) {
+        Task newest = slotTasks.newest();
         if (SlotHealth.crashed(spec, newest) && newest.node().filter(lost).isEmpty()) {
-            if (!place.isOccupied()) {
-                return ofTask(spec, place, newest, now);
+            if (!slotTasks.isOccupied()) {
+                return ofTask(spec, slotTasks, newest, now);
             }
             // A replacement that has used up its restarts beside the old task is tried again later.
-            Instant retryAt = newest.status().at().plus(spec.pace().progressDeadline());
+            Instant retryAt = newest.status().at().plus(spec.timings().progressDeadline());
             if (now.isBefore(retryAt)) {
-                return new SlotAvailability(place, State.FAILING, newest, Optional.of(retryAt));
+                return new SlotAvailability(slotTasks, State.FAILING, newest, Optional.of(retryAt));
             }
         }
-        for (Task task : place.occupants().reversed()) {
+        for (Task task : slotTasks.occupants().reversed()) {
             if (task.alive() && !lacksNode(task) && task.node().filter(lost).isEmpty() && !task.awaitsNextRun(now)) {
-                return ofTask(spec, place, task, now);
+                return ofTask(spec, slotTasks, task, now);
             }
         }
-        return new SlotAvailability(place, State.ABSENT, newest, Optional.empty());
+        return new SlotAvailability(slotTasks, State.ABSENT, newest, Optional.empty());
     }
 
-    public static SlotAvailability ofTask(ServiceSpec spec, Place place, Task task, Instant now) {
+    public static SlotAvailability ofTask(ServiceSpec spec, SlotTasks slotTasks, Task task, Instant now) {
         if (!task.alive() || !task.occupiesSlot()) {
             return new SlotAvailability(
-                    place, SlotHealth.crashed(spec, task) ? State.FAILING : State.ABSENT, task, Optional.empty());
+                    slotTasks, SlotHealth.crashed(spec, task) ? State.FAILING : State.ABSENT, task, Optional.empty());
         }
-        return task.serving() instanceof Serving.In
-                ? ofServing(spec, place, task, now)
-                : ofStarting(spec, place, task, now);
+        return task.serving() instanceof Serving.InRotation
+                ? ofServing(spec, slotTasks, task, now)
+                : ofStarting(spec, slotTasks, task, now);
     }
 
-    public static SlotAvailability outdated(Place place) {
-        return new SlotAvailability(place, State.ABSENT, Role.OUTDATED, place.newest(), Optional.empty());
+    public static SlotAvailability outdated(SlotTasks slotTasks) {
+        return new SlotAvailability(slotTasks, State.ABSENT, Role.OUTDATED, slotTasks.newest(), Optional.empty());
     }
 
-    private static SlotAvailability ofServing(ServiceSpec spec, Place place, Task task, Instant now) {
-        Optional<Duration> probation = SlotHealth.probation(spec, place, task);
+    private static SlotAvailability ofServing(ServiceSpec spec, SlotTasks slotTasks, Task task, Instant now) {
+        Optional<Duration> probation = SlotHealth.probation(spec, slotTasks, task);
         Instant provenAt = task.status()
                 .runningSince()
                 .orElse(task.createdAt())
                 .plus(probation.orElse(spec.update().monitor()));
         if (!now.isBefore(provenAt)) {
-            return new SlotAvailability(place, State.PROVEN, task, Optional.empty());
+            return new SlotAvailability(slotTasks, State.PROVEN, task, Optional.empty());
         }
         return new SlotAvailability(
-                place, probation.isPresent() ? State.FAILING : State.MONITORED, task, Optional.of(provenAt));
+                slotTasks, probation.isPresent() ? State.FAILING : State.MONITORED, task, Optional.of(provenAt));
     }
 
-    private static SlotAvailability ofStarting(ServiceSpec spec, Place place, Task task, Instant now) {
-        if (isStuck(spec, place, task, now) || SlotHealth.isOnProbation(spec, place, task, now)) {
-            return new SlotAvailability(place, State.FAILING, task, Optional.empty());
+    private static SlotAvailability ofStarting(ServiceSpec spec, SlotTasks slotTasks, Task task, Instant now) {
+        if (isStuck(spec, slotTasks, task, now) || SlotHealth.isOnProbation(spec, slotTasks, task, now)) {
+            return new SlotAvailability(slotTasks, State.FAILING, task, Optional.empty());
         }
-        return new SlotAvailability(place, State.STARTING, task, Optional.of(ProgressDeadline.of(spec, place, task)));
+        return new SlotAvailability(
+                slotTasks, State.STARTING, task, Optional.of(ProgressDeadline.of(spec, slotTasks, task)));
     }
 
     /** For a task that does not serve. A project's task may be unhealthy while it starts. */
-    static boolean isStuck(ServiceSpec spec, Place place, Task task, Instant now) {
+    static boolean isStuck(ServiceSpec spec, SlotTasks slotTasks, Task task, Instant now) {
         boolean becameUnhealthy = task.status().unhealthy() && task.phase() == Phase.RUNNING;
-        return becameUnhealthy || !now.isBefore(ProgressDeadline.of(spec, place, task));
+        return becameUnhealthy || !now.isBefore(ProgressDeadline.of(spec, slotTasks, task));
     }
 
     public SlotAvailability with(State other) {
-        return new SlotAvailability(place, other, role, task, until);
+        return new SlotAvailability(slotTasks, other, role, task, until);
     }
 
     public SlotAvailability with(Role other) {
-        return new SlotAvailability(place, state, other, task, until);
+        return new SlotAvailability(slotTasks, state, other, task, until);
     }
 
     public boolean countsAsFailure() {
@@ -128,12 +134,12 @@ public record SlotAvailability(Place place, State state, Role role, Task task, O
 
     /** Whether an older task still fills the slot. */
     boolean keepsOldTask() {
-        return place.isOccupied() && !place.occupants().getFirst().id().equals(task.id());
+        return slotTasks.isOccupied() && !slotTasks.occupants().getFirst().id().equals(task.id());
     }
 
     /** The task that shows why the slot fails: its last crash, if the history has it. */
     Task failure() {
         boolean restarted = task.alive() && SlotHealth.restarts(task) > 0;
-        return restarted ? SlotHealth.previousExit(place, task).orElse(task) : task;
+        return restarted ? SlotHealth.previousExit(slotTasks, task).orElse(task) : task;
     }
 }

@@ -8,7 +8,7 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
 import io.stackctl.schedule.Constraints;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import io.stackctl.schedule.Slots;
 import io.stackctl.spec.Constraint;
 import io.stackctl.spec.Rollout;
@@ -54,16 +54,17 @@ public final class SlotUpdates {
     }
 
     /** Whether the slot has a task of the spec, or has exhausted its restarts with one. */
-    public static boolean hasSpec(ClusterState state, ServiceSpec spec, Place place) {
-        return place.occupants().stream().anyMatch(task -> !isOutdated(state, spec, task))
-                || place.finalAttempt()
+    public static boolean hasSpec(ClusterState state, ServiceSpec spec, SlotTasks slotTasks) {
+        return slotTasks.occupants().stream().anyMatch(task -> !isOutdated(state, spec, task))
+                || slotTasks
+                        .finalAttempt()
                         .filter(task -> !isOutdated(state, spec, task))
                         .isPresent();
     }
 
     /** Whether a new task for the slot could be scheduled at all. */
-    public static boolean isReplaceable(ClusterState state, Place place) {
-        return switch (place.slot()) {
+    public static boolean isReplaceable(ClusterState state, SlotTasks slotTasks) {
+        return switch (slotTasks.slot()) {
             case Slot.Replica _ -> true;
             case Slot.OnNode(var id) ->
                 state.nodes().get(id).map(Node::takesNewTasks).orElse(false);
@@ -74,17 +75,18 @@ public final class SlotUpdates {
      * Whether the slot gave up before the rollout, which gives it one more attempt: it exhausted its restarts with this
      * spec, or ended under a stricter restart policy. A project has its own rule for ended tasks.
      */
-    public static boolean needsRetry(ClusterState state, ServiceSpec spec, Progress.Rolling rolling, Place place) {
-        Task last = place.finalAttempt().orElse(null);
+    public static boolean needsRetry(
+            ClusterState state, ServiceSpec spec, Progress.Rolling rolling, SlotTasks slotTasks) {
+        Task last = slotTasks.finalAttempt().orElse(null);
         if (last == null || ProjectLifecycle.applies(spec) || IgnoredFailures.isMarked(last)) {
             return false;
         }
         boolean exhausted = last.phase().failure() && SlotHealth.isKeptRunning(spec);
-        return (exhausted || RestartRules.revives(spec, place))
+        return (exhausted || RestartRules.revives(spec, slotTasks))
                 && last.creationOrder().compareTo(rolling.startPosition()) < 0
-                && place.endedBy(rolling.startedAt())
+                && slotTasks.endedBy(rolling.startedAt())
                 && !isOutdated(state, spec, last)
-                && isReplaceable(state, place);
+                && isReplaceable(state, slotTasks);
     }
 
     /** How many existing slots change their task if the planned service's rollout succeeds. */
@@ -92,20 +94,20 @@ public final class SlotUpdates {
         if (spec.schedule().isPresent() || planned.progress() instanceof Progress.Paused) {
             return 0;
         }
-        Slots slots = Slots.of(planned, spec, Place.all(state.tasks().of(planned.id())), state.nodes());
+        Slots slots = Slots.of(planned, spec, SlotTasks.all(state.tasks().of(planned.id())), state.nodes());
         int begun = 0;
         int outdated = 0;
         // New slots are filled first, and count toward a canary.
         int withSpec = slots.missing().size();
-        for (Place place : slots.kept()) {
-            if (hasSpec(state, spec, place)) {
+        for (SlotTasks slotTasks : slots.kept()) {
+            if (hasSpec(state, spec, slotTasks)) {
                 withSpec++;
-                boolean handingOver = place.isOccupied()
-                        && isOutdated(state, spec, place.occupants().getFirst());
+                boolean handingOver = slotTasks.isOccupied()
+                        && isOutdated(state, spec, slotTasks.occupants().getFirst());
                 boolean retried = planned.progress() instanceof Progress.Rolling rolling
-                        && needsRetry(state, spec, rolling, place);
+                        && needsRetry(state, spec, rolling, slotTasks);
                 begun += handingOver || retried ? 1 : 0;
-            } else if (isReplaceable(state, place)) {
+            } else if (isReplaceable(state, slotTasks)) {
                 outdated++;
             }
         }
@@ -114,14 +116,15 @@ public final class SlotUpdates {
     }
 
     /** Whether a slot that should be running is down after failures, and waits longer than its restart policy's delay, or forever. */
-    public static boolean awaitsRetry(ClusterState state, ServiceSpec spec, Place place, Instant now) {
-        Task last = place.finalAttempt().orElse(place.newest());
-        boolean gaveUp = place.finalAttempt().isPresent() && last.phase().failure() && !IgnoredFailures.isMarked(last);
+    public static boolean awaitsRetry(ClusterState state, ServiceSpec spec, SlotTasks slotTasks, Instant now) {
+        Task last = slotTasks.finalAttempt().orElse(slotTasks.newest());
+        boolean gaveUp =
+                slotTasks.finalAttempt().isPresent() && last.phase().failure() && !IgnoredFailures.isMarked(last);
         boolean backsOff =
                 RestartRules.awaitsDelay(last, now) && last.attempts().consecutive() > Limits.RESTARTS_AT_POLICY_DELAY;
         return (gaveUp || backsOff)
                 && SlotHealth.isKeptRunning(spec)
                 && !isOutdated(state, spec, last)
-                && isReplaceable(state, place);
+                && isReplaceable(state, slotTasks);
     }
 }

@@ -9,7 +9,7 @@ import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.WaitReason;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.project.SharedNamespaces;
 import java.util.ArrayList;
@@ -103,10 +103,10 @@ public sealed interface SlotWait {
      * The waits that may apply to a task of the slot. The gate does not record its answer, so a prepared replacement may
      * be waiting for any {@link Turn}.
      */
-    static List<SlotWait> of(Place place, Task task) {
+    static List<SlotWait> of(SlotTasks slotTasks, Task task) {
         List<SlotWait> waits = new ArrayList<>();
         if (task.desired() == Desired.READY && task.after().isPresent()) {
-            waits.add(new OldTask(place.tasks().stream().anyMatch(ProgressDeadline::isStopping)));
+            waits.add(new OldTask(slotTasks.tasks().stream().anyMatch(ProgressDeadline::isStopping)));
             if (isPreparedAndUnblocked(task)) {
                 waits.addAll(List.of(Turn.values()));
             }

@@ -5,7 +5,7 @@ import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskId;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import io.stackctl.spec.ServiceSpec;
 import java.time.Duration;
 import java.time.Instant;
@@ -48,10 +48,10 @@ public final class StartWatch {
     }
 
     /** Periods are measured between calls, so an offset of {@code now} from the leader's clock does not shorten them. */
-    public Result observe(ServiceSpec spec, List<Place> places, Instant now) {
+    public Result observe(ServiceSpec spec, List<SlotTasks> tasksBySlot, Instant now) {
         Result result = new Done();
-        for (Place place : places) {
-            Result ofSlot = observeSlot(spec, place, now);
+        for (SlotTasks slotTasks : tasksBySlot) {
+            Result ofSlot = observeSlot(spec, slotTasks, now);
             if (ofSlot instanceof Failed) {
                 return ofSlot;
             }
@@ -62,22 +62,22 @@ public final class StartWatch {
         return result;
     }
 
-    private Result observeSlot(ServiceSpec spec, Place place, Instant now) {
-        Task task = ServiceVerdict.currentTask(place);
-        ServiceVerdict verdict = ServiceVerdict.ofSlot(spec, place, now);
+    private Result observeSlot(ServiceSpec spec, SlotTasks slotTasks, Instant now) {
+        Task task = ServiceVerdict.currentTask(slotTasks);
+        ServiceVerdict verdict = ServiceVerdict.ofSlot(spec, slotTasks, now);
         if (verdict instanceof ServiceVerdict.CrashLooping loop && !mayCrashAgain(spec, loop, task, now)) {
             verdict = ServiceVerdict.ofTask(spec, task, now);
         }
         History history = histories
                 .computeIfAbsent(task.service(), _ -> new TreeMap<>())
-                .computeIfAbsent(place.slot(), _ -> new History());
+                .computeIfAbsent(slotTasks.slot(), _ -> new History());
         var seen = Optional.of(new Observation(
                 task.id(), verdict instanceof ServiceVerdict.Up, verdict instanceof ServiceVerdict.Blocked));
         if (!history.last.equals(seen)) {
             history.last = seen;
             history.changedAt = now;
             // Workers that exit in order to be restarted may never all be up at once.
-            history.passedMonitor &= SlotHealth.previousExit(place, task)
+            history.passedMonitor &= SlotHealth.previousExit(slotTasks, task)
                     .filter(exit -> exit.phase() == Phase.COMPLETE)
                     .isPresent();
         }

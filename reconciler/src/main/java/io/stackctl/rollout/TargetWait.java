@@ -81,7 +81,7 @@ public record TargetWait(TargetChange change, Instant end, Outcome outcome) {
             return List.of();
         }
         Duration sidecarWait =
-                rollingBack ? Thresholds.LISTEN_WAIT : owner.spec().pace().progressDeadline();
+                rollingBack ? Thresholds.LISTEN_WAIT : owner.spec().timings().progressDeadline();
         var waits = new ArrayList<TargetWait>();
         for (Task task : owner.tasks().stream().filter(kept).toList()) {
             for (TargetChange change : changes) {

@@ -161,17 +161,17 @@ public final class NodeLoads {
      * Makes each slot of a replicated service count once toward its spread, on the node where it will end up. Tasks that
      * have a placed successor, are terminating, fill a surplus slot or violate the constraints keep only their room.
      */
-    public void discountDeparting(Service service, List<Place> places) {
+    public void discountDeparting(Service service, List<SlotTasks> tasksBySlot) {
         var spec = state.spec(service);
         if (!(spec.mode() instanceof Mode.Replicated)) {
             return;
         }
-        var slots = Slots.of(service, spec, places, state.nodes());
-        slots.surplus().forEach(place -> place.tasks().forEach(this::discount));
+        var slots = Slots.of(service, spec, tasksBySlot, state.nodes());
+        slots.surplus().forEach(slotTasks -> slotTasks.tasks().forEach(this::discount));
         var allowed = Constraints.all(spec.placement().constraints());
-        for (var place : slots.kept()) {
+        for (var slotTasks : slots.kept()) {
             boolean counted = false;
-            for (var task : place.tasks().reversed()) {
+            for (var task : slotTasks.tasks().reversed()) {
                 boolean stays = !counted
                         && task.alive()
                         && task.occupiesSlot()

@@ -15,53 +15,55 @@ import java.util.TreeMap;
  * most slots, non-running before running, and high numbers before low.
  */
 public final class ScaleDown {
-    private record Ranked(Place place, int nthOnNode) {}
+    private record Ranked(SlotTasks slotTasks, int nthOnNode) {}
 
     private ScaleDown() {}
 
     /** Sorts the slots so that those to keep come first. */
-    public static List<Place> keepFirst(List<Place> places) {
-        var runningFirst = new ArrayList<>(places);
-        runningFirst.sort(Comparator.<Place, Boolean>comparing(place -> !hasRunningTask(place))
-                .thenComparing(Place::slot));
+    public static List<SlotTasks> keepFirst(List<SlotTasks> tasksBySlot) {
+        var runningFirst = new ArrayList<>(tasksBySlot);
+        runningFirst.sort(Comparator.<SlotTasks, Boolean>comparing(slotTasks -> !hasRunningTask(slotTasks))
+                .thenComparing(SlotTasks::slot));
         var onNode = new TreeMap<NodeId, Integer>();
         var ranked = new ArrayList<Ranked>();
-        for (var place : runningFirst) {
-            int nth =
-                    node(place).map(node -> onNode.merge(node, 1, Integer::sum)).orElse(Integer.MAX_VALUE);
-            ranked.add(new Ranked(place, nth));
+        for (var slotTasks : runningFirst) {
+            int nth = node(slotTasks)
+                    .map(node -> onNode.merge(node, 1, Integer::sum))
+                    .orElse(Integer.MAX_VALUE);
+            ranked.add(new Ranked(slotTasks, nth));
         }
         ranked.sort(Comparator.comparingInt(Ranked::nthOnNode));
-        return ranked.stream().map(Ranked::place).toList();
+        return ranked.stream().map(Ranked::slotTasks).toList();
     }
 
     /** For a rollback, in which balancing the nodes could keep an added task that is about to fail. */
-    static List<Place> longestRunningFirst(List<Place> places) {
-        return places.stream()
-                .sorted(Comparator.<Place, Boolean>comparing(place -> !hasRunningTask(place))
-                        .thenComparing(place ->
-                                runningTask(place).orElse(place.newest()).creationOrder()))
+    static List<SlotTasks> longestRunningFirst(List<SlotTasks> tasksBySlot) {
+        return tasksBySlot.stream()
+                .sorted(Comparator.<SlotTasks, Boolean>comparing(slotTasks -> !hasRunningTask(slotTasks))
+                        .thenComparing(slotTasks -> runningTask(slotTasks)
+                                .orElse(slotTasks.newest())
+                                .creationOrder()))
                 .toList();
     }
 
     /** Moves the slots that got a task since the service's last change to the front, and otherwise keeps the order. */
-    static List<Place> replacedFirst(Service service, List<Place> places) {
-        return places.stream()
-                .sorted(Comparator.comparing(place -> !isReplaced(service, place)))
+    static List<SlotTasks> replacedFirst(Service service, List<SlotTasks> tasksBySlot) {
+        return tasksBySlot.stream()
+                .sorted(Comparator.comparing(slotTasks -> !isReplaced(service, slotTasks)))
                 .toList();
     }
 
-    private static boolean isReplaced(Service service, Place place) {
-        Task newest = place.newest();
+    private static boolean isReplaced(Service service, SlotTasks slotTasks) {
+        Task newest = slotTasks.newest();
         return newest.version().equals(service.version()) && !newest.createdAt().isBefore(service.updatedAt());
     }
 
-    private static boolean hasRunningTask(Place place) {
-        return runningTask(place).isPresent();
+    private static boolean hasRunningTask(SlotTasks slotTasks) {
+        return runningTask(slotTasks).isPresent();
     }
 
-    private static Optional<Task> runningTask(Place place) {
-        return place.tasks().stream()
+    private static Optional<Task> runningTask(SlotTasks slotTasks) {
+        return slotTasks.tasks().stream()
                 .filter(task -> task.occupiesSlot() && task.phase() == Phase.RUNNING)
                 .findFirst();
     }
@@ -70,10 +72,10 @@ public final class ScaleDown {
      * The node on which the slot runs, even if an update has added a second task, or else the node that its only task
      * is assigned to.
      */
-    private static Optional<NodeId> node(Place place) {
-        var staying = place.occupants();
-        var current =
-                runningTask(place).or(() -> staying.size() == 1 ? Optional.of(staying.getFirst()) : Optional.empty());
+    private static Optional<NodeId> node(SlotTasks slotTasks) {
+        var staying = slotTasks.occupants();
+        var current = runningTask(slotTasks)
+                .or(() -> staying.size() == 1 ? Optional.of(staying.getFirst()) : Optional.empty());
         return current.flatMap(Task::node);
     }
 }

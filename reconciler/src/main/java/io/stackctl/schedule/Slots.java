@@ -31,7 +31,7 @@ import java.util.function.UnaryOperator;
  *     request any number, so the list is cut off just above what one transaction can fill
  * @param wanted the desired number of slots
  */
-public record Slots(List<Place> kept, List<Place> surplus, List<Slot> missing, int wanted) {
+public record Slots(List<SlotTasks> kept, List<SlotTasks> surplus, List<Slot> missing, int wanted) {
     private static final int MAX_LISTED_MISSING = Limits.CHANGES_PER_TICK + 1;
 
     public Slots {
@@ -40,34 +40,35 @@ public record Slots(List<Place> kept, List<Place> surplus, List<Slot> missing, i
         missing = List.copyOf(missing);
     }
 
-    /** {@code places} lists all of the service's slots, in order. */
-    public static Slots of(ServiceSpec spec, List<Place> places, Iterable<Node> nodes) {
+    /** {@code tasksBySlot} lists all of the service's slots, in order. */
+    public static Slots of(ServiceSpec spec, List<SlotTasks> tasksBySlot, Iterable<Node> nodes) {
         if (spec.schedule().isPresent()) {
-            return scheduledRuns(places, spec.schedule().get().keep());
+            return scheduledRuns(tasksBySlot, spec.schedule().get().keep());
         }
         return switch (spec.mode()) {
-            case Mode.Replicated(int replicas) -> replicated(spec, places, replicas, ScaleDown::keepFirst);
-            case Mode.ReplicatedJob(int _, int completions) -> replicatedJob(places, completions);
-            case Mode.Global _, Mode.GlobalJob _ -> onEachNode(spec, places, nodes);
+            case Mode.Replicated(int replicas) -> replicated(spec, tasksBySlot, replicas, ScaleDown::keepFirst);
+            case Mode.ReplicatedJob(int _, int completions) -> replicatedJob(tasksBySlot, completions);
+            case Mode.Global _, Mode.GlobalJob _ -> onEachNode(spec, tasksBySlot, nodes);
         };
     }
 
     /** Also handles a stopped service, which needs no slots. A stopped job keeps only its finished slots. */
-    public static Slots of(Service service, ServiceSpec spec, List<Place> places, Iterable<Node> nodes) {
+    public static Slots of(Service service, ServiceSpec spec, List<SlotTasks> tasksBySlot, Iterable<Node> nodes) {
         if (!service.stopped()
                 && service.progress().isRollingBack()
                 && spec.mode() instanceof Mode.Replicated(int replicas)) {
-            return replicated(spec, places, replicas, ScaleDown::longestRunningFirst);
+            return replicated(spec, tasksBySlot, replicas, ScaleDown::longestRunningFirst);
         }
         // The last run of a schedule that left the files may finish.
         if (!service.stopped() || service.stopCause() instanceof StopCause.LeftFile) {
-            return of(spec, places, nodes);
+            return of(spec, tasksBySlot, nodes);
         }
-        var kept = new ArrayList<Place>();
-        var surplus = new ArrayList<Place>();
-        for (var place : places) {
-            boolean finished = place.inUse() && place.occupants().stream().noneMatch(Task::alive);
-            (spec.mode().job() && finished ? kept : surplus).add(place);
+        var kept = new ArrayList<SlotTasks>();
+        var surplus = new ArrayList<SlotTasks>();
+        for (var slotTasks : tasksBySlot) {
+            boolean finished =
+                    slotTasks.inUse() && slotTasks.occupants().stream().noneMatch(Task::alive);
+            (spec.mode().job() && finished ? kept : surplus).add(slotTasks);
         }
         return new Slots(kept, surplus, List.of(), kept.size());
     }
@@ -76,13 +77,13 @@ public record Slots(List<Place> kept, List<Place> surplus, List<Slot> missing, i
      * For the service's own spec. Surplus slots can outlast the start of an update, which must then keep the slots that it
      * has begun to replace, although nothing may be running in them.
      */
-    public static Slots current(Service service, ServiceSpec spec, List<Place> places, Iterable<Node> nodes) {
+    public static Slots current(Service service, ServiceSpec spec, List<SlotTasks> tasksBySlot, Iterable<Node> nodes) {
         if (!(spec.mode() instanceof Mode.Replicated(int replicas))
-                || !(isUpdating(service) || hasLeftSurplus(service, places, replicas))) {
-            return of(service, spec, places, nodes);
+                || !(isUpdating(service) || hasLeftSurplus(service, tasksBySlot, replicas))) {
+            return of(service, spec, tasksBySlot, nodes);
         }
-        return replicated(spec, places, replicas, used -> {
-            List<Place> order = service.progress().isRollingBack()
+        return replicated(spec, tasksBySlot, replicas, used -> {
+            List<SlotTasks> order = service.progress().isRollingBack()
                     ? ScaleDown.longestRunningFirst(used)
                     : ScaleDown.keepFirst(used);
             return ScaleDown.replacedFirst(service, order);
@@ -90,12 +91,12 @@ public record Slots(List<Place> kept, List<Place> surplus, List<Slot> missing, i
     }
 
     /** An update that tolerates failures can end beside its surplus, which must not then displace the updated slots. */
-    private static boolean hasLeftSurplus(Service service, List<Place> places, int replicas) {
-        return places.size() > replicas
+    private static boolean hasLeftSurplus(Service service, List<SlotTasks> tasksBySlot, int replicas) {
+        return tasksBySlot.size() > replicas
                 && !service.stopped()
-                && places.stream().filter(Place::inUse).count() > replicas
-                && places.stream()
-                        .map(Place::newest)
+                && tasksBySlot.stream().filter(SlotTasks::inUse).count() > replicas
+                && tasksBySlot.stream()
+                        .map(SlotTasks::newest)
                         .anyMatch(task -> task.version().equals(service.version())
                                 && task.createdAt().isAfter(service.updatedAt()));
     }
@@ -110,24 +111,24 @@ public record Slots(List<Place> kept, List<Place> surplus, List<Slot> missing, i
      * For a scheduled service, each run has its own slot and no slot is needed in advance. Keeps all active runs and
      * the newest finished runs.
      */
-    private static Slots scheduledRuns(List<Place> places, int keep) {
-        var kept = new ArrayList<Place>();
-        var surplus = new ArrayList<Place>();
+    private static Slots scheduledRuns(List<SlotTasks> tasksBySlot, int keep) {
+        var kept = new ArrayList<SlotTasks>();
+        var surplus = new ArrayList<SlotTasks>();
         int ended = 0;
-        for (var place : places.reversed()) {
-            boolean active = place.occupants().stream().anyMatch(Task::alive);
-            ended += active || !place.inUse() ? 0 : 1;
-            (place.inUse() && (active || ended <= keep) ? kept : surplus).add(place);
+        for (var slotTasks : tasksBySlot.reversed()) {
+            boolean active = slotTasks.occupants().stream().anyMatch(Task::alive);
+            ended += active || !slotTasks.inUse() ? 0 : 1;
+            (slotTasks.inUse() && (active || ended <= keep) ? kept : surplus).add(slotTasks);
         }
         return new Slots(kept.reversed(), surplus, List.of(), kept.size());
     }
 
     private static Slots replicated(
-            ServiceSpec spec, List<Place> places, int replicas, UnaryOperator<List<Place>> keepFirst) {
-        var used = new ArrayList<Place>();
-        var surplus = new ArrayList<Place>();
-        for (var place : places) {
-            (place.inUse() ? used : surplus).add(place);
+            ServiceSpec spec, List<SlotTasks> tasksBySlot, int replicas, UnaryOperator<List<SlotTasks>> keepFirst) {
+        var used = new ArrayList<SlotTasks>();
+        var surplus = new ArrayList<SlotTasks>();
+        for (var slotTasks : tasksBySlot) {
+            (slotTasks.inUse() ? used : surplus).add(slotTasks);
         }
         if (used.size() <= replicas) {
             return new Slots(used, surplus, freeSlots(used, replicas - used.size()), replicas);
@@ -137,28 +138,28 @@ public record Slots(List<Place> kept, List<Place> surplus, List<Slot> missing, i
         var order = hasData(spec) ? used : keepFirst.apply(used);
         surplus.addAll(order.subList(replicas, order.size()));
         var kept = new ArrayList<>(order.subList(0, replicas));
-        kept.sort(Comparator.comparing(Place::slot));
+        kept.sort(Comparator.comparing(SlotTasks::slot));
         return new Slots(kept, surplus, List.of(), replicas);
     }
 
     /** A job has one slot for each completion. */
-    private static Slots replicatedJob(List<Place> places, int completions) {
-        var kept = new ArrayList<Place>();
-        var surplus = new ArrayList<Place>();
-        for (var place : places) {
-            boolean wanted = place.slot() instanceof Slot.Replica(int number) && number <= completions;
-            (place.inUse() && wanted ? kept : surplus).add(place);
+    private static Slots replicatedJob(List<SlotTasks> tasksBySlot, int completions) {
+        var kept = new ArrayList<SlotTasks>();
+        var surplus = new ArrayList<SlotTasks>();
+        for (var slotTasks : tasksBySlot) {
+            boolean wanted = slotTasks.slot() instanceof Slot.Replica(int number) && number <= completions;
+            (slotTasks.inUse() && wanted ? kept : surplus).add(slotTasks);
         }
         return new Slots(kept, surplus, freeSlots(kept, completions - kept.size()), completions);
     }
 
     /** Returns the lowest free slot numbers. */
-    private static List<Slot> freeSlots(List<Place> used, int count) {
+    private static List<Slot> freeSlots(List<SlotTasks> used, int count) {
         if (count == 0) {
             return List.of();
         }
         var taken = new TreeSet<Slot>();
-        used.forEach(place -> taken.add(place.slot()));
+        used.forEach(slotTasks -> taken.add(slotTasks.slot()));
         var free = new ArrayList<Slot>();
         for (int number = 1; free.size() < Math.min(count, MAX_LISTED_MISSING); number++) {
             var slot = new Slot.Replica(number);
@@ -170,7 +171,7 @@ public record Slots(List<Place> kept, List<Place> surplus, List<Slot> missing, i
     }
 
     /** The slots of a global service. A node that is down or paused keeps its task. A drained node does not. */
-    private static Slots onEachNode(ServiceSpec spec, List<Place> places, Iterable<Node> nodes) {
+    private static Slots onEachNode(ServiceSpec spec, List<SlotTasks> tasksBySlot, Iterable<Node> nodes) {
         var allowed = Constraints.all(spec.placement().constraints());
         var eligible = new TreeMap<NodeId, Node>();
         for (var node : nodes) {
@@ -178,11 +179,12 @@ public record Slots(List<Place> kept, List<Place> surplus, List<Slot> missing, i
                 eligible.put(node.id(), node);
             }
         }
-        var kept = new ArrayList<Place>();
-        var surplus = new ArrayList<Place>();
-        for (var place : places) {
-            boolean stays = place.inUse() && place.slot() instanceof Slot.OnNode(var id) && eligible.remove(id) != null;
-            (stays ? kept : surplus).add(place);
+        var kept = new ArrayList<SlotTasks>();
+        var surplus = new ArrayList<SlotTasks>();
+        for (var slotTasks : tasksBySlot) {
+            boolean stays =
+                    slotTasks.inUse() && slotTasks.slot() instanceof Slot.OnNode(var id) && eligible.remove(id) != null;
+            (stays ? kept : surplus).add(slotTasks);
         }
         var missing = eligible.values().stream()
                 .filter(Node::takesNewTasks)

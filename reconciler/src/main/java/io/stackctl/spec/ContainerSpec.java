@@ -19,7 +19,7 @@ import java.util.SortedMap;
 public record ContainerSpec(
         String image,
         Command command,
-        Naming naming,
+        ContainerDns dns,
         SortedMap<String, String> labels,
         List<MountSpec> mounts,
         List<FileReference> secrets,
@@ -55,7 +55,7 @@ public record ContainerSpec(
     public ContainerSpec(
             String image,
             Command command,
-            Naming naming,
+            ContainerDns dns,
             SortedMap<String, String> labels,
             List<MountSpec> mounts,
             List<FileReference> secrets,
@@ -69,7 +69,7 @@ public record ContainerSpec(
         this(
                 image,
                 command,
-                naming,
+                dns,
                 labels,
                 mounts,
                 secrets,

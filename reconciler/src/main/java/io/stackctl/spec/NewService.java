@@ -21,7 +21,7 @@ public final class NewService {
                 List.of(),
                 List.of(),
                 Defaults.ENDPOINT_MODE,
-                new Pace(Defaults.DRAIN, Defaults.PROGRESS_DEADLINE),
+                new TaskTimings(Defaults.DRAIN, Defaults.PROGRESS_DEADLINE),
                 Optional.empty(),
                 0);
     }
@@ -30,7 +30,7 @@ public final class NewService {
         return new ContainerSpec(
                 image,
                 Command.OF_IMAGE,
-                Naming.DEFAULT,
+                ContainerDns.DEFAULT,
                 Immutable.emptyMap(),
                 List.of(),
                 List.of(),

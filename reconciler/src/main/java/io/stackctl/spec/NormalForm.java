@@ -30,7 +30,7 @@ final class NormalForm {
         return new ContainerSpec(
                 container.image(),
                 command(container.command()),
-                naming(container.naming()),
+                dns(container.dns()),
                 container.labels(),
                 mounts(container.mounts()),
                 files(container.secrets()),
@@ -62,19 +62,19 @@ final class NormalForm {
         return sorted(variables, comparing(variable -> before('=', variable)));
     }
 
-    private static Naming naming(Naming naming) {
-        return new Naming(
-                nonEmpty(naming.hostname()),
-                nonEmpty(naming.domain()),
-                sorted(hosts(naming), comparing(host -> host.name().toLowerCase(Locale.ROOT))),
-                naming.servers().stream().map(AddressText::canonical).toList(),
-                naming.search(),
-                options(naming.options()));
+    private static ContainerDns dns(ContainerDns dns) {
+        return new ContainerDns(
+                nonEmpty(dns.hostname()),
+                nonEmpty(dns.domain()),
+                sorted(hosts(dns), comparing(host -> host.name().toLowerCase(Locale.ROOT))),
+                dns.servers().stream().map(AddressText::canonical).toList(),
+                dns.search(),
+                options(dns.options()));
     }
 
-    private static List<Naming.Host> hosts(Naming naming) {
-        return naming.hosts().stream()
-                .map(host -> new Naming.Host(host.name(), AddressText.canonical(host.address())))
+    private static List<ContainerDns.Host> hosts(ContainerDns dns) {
+        return dns.hosts().stream()
+                .map(host -> new ContainerDns.Host(host.name(), AddressText.canonical(host.address())))
                 .distinct()
                 .toList();
     }

@@ -69,7 +69,8 @@ public final class RunOnce {
                 networks,
                 List.of(),
                 EndpointMode.DNSRR,
-                new Pace(defaults.pace().drain(), defaults.pace().progressDeadline(), standbyLease(service)),
+                new TaskTimings(
+                        defaults.timings().drain(), defaults.timings().progressDeadline(), standbyLease(service)),
                 Optional.empty(),
                 0);
     }
@@ -78,7 +79,7 @@ public final class RunOnce {
     private static Optional<Lease> standbyLease(ServiceSpec service) {
         boolean hasStandby = StandbyPolicy.isDeclaredIn(service.labels())
                 || service.labels().containsKey(StandbyPolicy.WRITER_LABEL);
-        return hasStandby ? service.pace().lease() : Optional.empty();
+        return hasStandby ? service.timings().lease() : Optional.empty();
     }
 
     /** Returns the command with different arguments, and with no terminal or hooks. */

@@ -33,7 +33,7 @@ public record ServiceSpec(
         List<NetworkAttachment> networks,
         List<PortSpec> ports,
         EndpointMode endpointMode,
-        Pace pace,
+        TaskTimings timings,
         Optional<Dependencies> dependencies,
         long forceUpdate,
         List<String> preDeploy,
@@ -79,7 +79,7 @@ public record ServiceSpec(
             List<NetworkAttachment> networks,
             List<PortSpec> ports,
             EndpointMode endpointMode,
-            Pace pace,
+            TaskTimings timings,
             Optional<Dependencies> dependencies,
             long forceUpdate) {
         this(
@@ -95,7 +95,7 @@ public record ServiceSpec(
                 networks,
                 ports,
                 endpointMode,
-                pace,
+                timings,
                 dependencies,
                 forceUpdate,
                 List.of(),
@@ -142,7 +142,7 @@ public record ServiceSpec(
      * in a plain stack's anonymous volume, which the file never asked two tasks to share. */
     public Rollout.Order order(Rollout rollout) {
         return rollout.order() == Rollout.Order.STOP_FIRST
-                        || pace.lease().isPresent()
+                        || timings.lease().isPresent()
                         || !AnonymousVolumes.dataPaths(this).isEmpty()
                 ? Rollout.Order.STOP_FIRST
                 : rollout.order();
@@ -192,8 +192,8 @@ public record ServiceSpec(
         return ServiceSpecCopy.of(this).dependencies(other).build();
     }
 
-    public ServiceSpec withPace(Pace other) {
-        return ServiceSpecCopy.of(this).pace(other).build();
+    public ServiceSpec withTimings(TaskTimings other) {
+        return ServiceSpecCopy.of(this).timings(other).build();
     }
 
     public ServiceSpec withPreDeploy(List<String> command) {

@@ -17,7 +17,7 @@ final class TaskSetting<T> {
             new TaskSetting<>("deploy.resources", ServiceSpec::resources, NormalForm::resources),
             new TaskSetting<>("networks", ServiceSpec::networks, NormalForm::networks),
             new TaskSetting<>("ports", TaskSetting::hostPorts, NormalForm::ports),
-            exact("x-lease", spec -> spec.pace().lease()),
+            exact("x-lease", spec -> spec.timings().lease()),
             exact("deploy.labels " + AnonymousVolumes.LABEL, AnonymousVolumes::generationInNames));
 
     private final String name;

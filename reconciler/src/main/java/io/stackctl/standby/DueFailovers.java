@@ -68,7 +68,7 @@ public record DueFailovers(ClusterState state, List<StandbyGroup> groups) {
                     "to fail over now and give up those writes, run `stackctl volume promote " + group.name() + "`"));
         }
         Stream<Duration> leases = group.members().stream()
-                .flatMap(member -> member.spec().pace().lease().stream())
+                .flatMap(member -> member.spec().timings().lease().stream())
                 .map(Lease::replacedAfter);
         Duration delay = Stream.concat(Stream.of(group.policy().nodeWait()), leases)
                 .max(Comparator.naturalOrder())

@@ -10,7 +10,7 @@ import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.standby.StandbyState;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import io.stackctl.volume.VolumeOperations;
 import java.util.List;
 import java.util.Optional;
@@ -35,9 +35,9 @@ public final class GroupImages {
         }
         var specs = new TreeSet<SpecKey>();
         services.stream()
-                .flatMap(service -> Place.all(state.tasks().of(service)).stream())
-                .filter(place -> place.occupants().stream().anyMatch(task -> runsOn(state, task, from)))
-                .forEach(place -> successor(state, place).ifPresent(specs::add));
+                .flatMap(service -> SlotTasks.all(state.tasks().of(service)).stream())
+                .filter(slotTasks -> slotTasks.occupants().stream().anyMatch(task -> runsOn(state, task, from)))
+                .forEach(slotTasks -> successor(state, slotTasks).ifPresent(specs::add));
         return specs;
     }
 
@@ -49,8 +49,8 @@ public final class GroupImages {
             if (member.spec().schedule().isPresent() && !service.stopped()) {
                 specs.add(member.key());
             }
-            Place.all(state.tasks().of(service.id()))
-                    .forEach(place -> successor(state, place).ifPresent(specs::add));
+            SlotTasks.all(state.tasks().of(service.id()))
+                    .forEach(slotTasks -> successor(state, slotTasks).ifPresent(specs::add));
         }
         return specs;
     }
@@ -63,8 +63,8 @@ public final class GroupImages {
     }
 
     /** A slot keeps its spec until a rollout reaches it, so the service's newest spec may not be the one that starts. */
-    private static Optional<SpecKey> successor(ClusterState state, Place place) {
-        return place.occupants().reversed().stream()
+    private static Optional<SpecKey> successor(ClusterState state, SlotTasks slotTasks) {
+        return slotTasks.occupants().reversed().stream()
                 .filter(Task::alive)
                 .findFirst()
                 .map(Task::spec)

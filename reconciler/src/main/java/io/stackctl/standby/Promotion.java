@@ -98,7 +98,7 @@ public record Promotion(List<LocalVolume> volumes) {
                 continue;
             }
             ServiceSpec spec = state.spec(task.spec());
-            if (spec.pace().lease().isEmpty() || task.stopFailure().isPresent()) {
+            if (spec.timings().lease().isEmpty() || task.stopFailure().isPresent()) {
                 return Optional.of("a task of service " + spec.name() + " may still be writing on node "
                         + VolumeReasons.name(state, task.node().orElseThrow()) + ", because no lease stops it");
             }
@@ -109,7 +109,7 @@ public record Promotion(List<LocalVolume> volumes) {
     /** The volumes must be on one node, and have the same copy. */
     public List<Change> begin(ClusterState state, boolean automatic, boolean requiresLeases, String id, Instant now) {
         Duration longestLease = tasks(state).stream()
-                .flatMap(task -> state.spec(task.spec()).pace().lease().stream())
+                .flatMap(task -> state.spec(task.spec()).timings().lease().stream())
                 .map(Lease::replacedAfter)
                 .max(Comparator.naturalOrder())
                 .orElse(Duration.ZERO);

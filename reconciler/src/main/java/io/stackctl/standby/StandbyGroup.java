@@ -137,7 +137,7 @@ public record StandbyGroup(
         return members.stream()
                 .filter(member -> policy.lease()
                         && member.writes()
-                        && member.spec().pace().lease().isEmpty())
+                        && member.spec().timings().lease().isEmpty())
                 .map(member -> "service " + member.spec().name() + " has no x-lease")
                 .findFirst();
     }

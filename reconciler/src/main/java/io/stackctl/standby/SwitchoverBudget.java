@@ -6,7 +6,7 @@ import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.ServiceId;
 import io.stackctl.rollout.ReplacementBudget;
 import io.stackctl.rollout.SlotAvailability;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import io.stackctl.spec.Mode;
 import io.stackctl.volume.VolumeMount;
 import java.time.Instant;
@@ -41,7 +41,7 @@ final class SwitchoverBudget {
     private int remaining(GroupMember member) {
         return remaining.computeIfAbsent(member.key().service(), service -> {
             var budget = ReplacementBudget.ofMoves(
-                    member.spec(), Place.all(state.tasks().of(service)), this::isLost, now);
+                    member.spec(), SlotTasks.all(state.tasks().of(service)), this::isLost, now);
             long arriving = budget.slots().stream()
                     .filter(slot -> hasJustSwitched(member, slot))
                     .count();
@@ -53,7 +53,7 @@ final class SwitchoverBudget {
     private boolean hasJustSwitched(GroupMember member, SlotAvailability slot) {
         return slot.state() == SlotAvailability.State.ABSENT
                 && slot.task().volumeWait().isPresent()
-                && VolumeMount.of(member.spec(), slot.place().slot()).stream()
+                && VolumeMount.of(member.spec(), slot.slotTasks().slot()).stream()
                         .flatMap(mount -> state.volumes().get(mount.name()).stream())
                         .flatMap(volume -> volume.nodes().stream())
                         .allMatch(node -> state.nodes()

@@ -51,7 +51,7 @@ final class Comparisons {
         if (a instanceof Value.Text(var left) && b instanceof Value.Text(var right)) {
             return left.compareTo(right);
         }
-        if (a instanceof Value.Whole(var left) && b instanceof Value.Whole(var right)) {
+        if (a instanceof Value.IntegerValue(var left) && b instanceof Value.IntegerValue(var right)) {
             return Long.compare(left, right);
         }
         if (a instanceof Value.Decimal(var left) && b instanceof Value.Decimal(var right)) {

@@ -156,7 +156,7 @@ final class Evaluator {
                         .toList();
             case Value.Nothing _ -> List.of();
             case Value.Text _,
-                    Value.Whole _,
+                    Value.IntegerValue _,
                     Value.Decimal _,
                     Value.Flag _,
                     Value.Struct _,
@@ -279,7 +279,7 @@ final class Evaluator {
                 omittedFieldValue(receiver, Immutable.sorted(List.<String>of()), shape, name);
             case Value.Nothing _ -> Value.nothing();
             case Value.Text _,
-                    Value.Whole _,
+                    Value.IntegerValue _,
                     Value.Decimal _,
                     Value.Flag _,
                     Value.Items _,

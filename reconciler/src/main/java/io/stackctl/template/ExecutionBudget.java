@@ -39,7 +39,7 @@ final class ExecutionBudget {
                 switch (value) {
                     case Value.Text(var text) -> 1 + text.length();
                     case Value.Items(var items) -> 1 + (long) ITEM_COST * items.size();
-                    case Value.Whole _,
+                    case Value.IntegerValue _,
                             Value.Decimal _,
                             Value.Flag _,
                             Value.Struct _,

@@ -80,7 +80,7 @@ final class Functions {
             case Value.Items(var items) -> Value.of(items.size());
             case Value.Dictionary(var entries) -> Value.of(entries.size());
             case Value.Struct _,
-                    Value.Whole _,
+                    Value.IntegerValue _,
                     Value.Decimal _,
                     Value.Flag _,
                     Value.Method _,
@@ -96,7 +96,7 @@ final class Functions {
                 case Value.Items(var items) -> items.get(position("index", key, items.size() - 1));
                 case Value.Dictionary(var entries) -> entries.getOrDefault(text("index", key), Value.of(""));
                 case Value.Text _,
-                        Value.Whole _,
+                        Value.IntegerValue _,
                         Value.Decimal _,
                         Value.Flag _,
                         Value.Struct _,
@@ -124,12 +124,12 @@ final class Functions {
     }
 
     private static int position(String function, Value value, int last) {
-        if (value instanceof Value.Whole(var number) && number >= 0 && number <= last) {
+        if (value instanceof Value.IntegerValue(var number) && number >= 0 && number <= last) {
             return (int) number;
         }
         throw callError(
                 function,
-                value instanceof Value.Whole(var number)
+                value instanceof Value.IntegerValue(var number)
                         ? "index out of range: " + number
                         : "cannot index with type " + value.kind());
     }
@@ -196,7 +196,7 @@ final class Functions {
     }
 
     private static int count(String function, Value value) {
-        if (value instanceof Value.Whole(var number) && number >= 0 && number <= Printf.MAX_WIDTH) {
+        if (value instanceof Value.IntegerValue(var number) && number >= 0 && number <= Printf.MAX_WIDTH) {
             return (int) number;
         }
         throw callError(function, "expected a small number, got type " + value.kind());

@@ -36,7 +36,7 @@ public final class Json {
     private void value(Value value, int depth) {
         switch (value) {
             case Value.Text(var text) -> string(text);
-            case Value.Whole(var number) -> out.append(number);
+            case Value.IntegerValue(var number) -> out.append(number);
             case Value.Decimal(var number) -> out.append(GoNumber.text(number));
             case Value.Flag(var set) -> out.append(set);
             case Value.Items(var items) -> {

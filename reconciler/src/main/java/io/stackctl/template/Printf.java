@@ -43,10 +43,11 @@ final class Printf {
         return switch (verb) {
             case 's', 'v' -> truncate(value.text(), precision);
             case 'q' -> GoStrings.quote(value.text());
-            case 'd' -> value instanceof Value.Whole ? value.text() : badVerb(verb, value);
+            case 'd' -> value instanceof Value.IntegerValue ? value.text() : badVerb(verb, value);
             case 't' -> value instanceof Value.Flag ? value.text() : badVerb(verb, value);
-            case 'x' -> value instanceof Value.Whole(var number) ? Long.toHexString(number) : badVerb(verb, value);
-            case 'c' -> value instanceof Value.Whole(var number) ? character(number) : badVerb(verb, value);
+            case 'x' ->
+                value instanceof Value.IntegerValue(var number) ? Long.toHexString(number) : badVerb(verb, value);
+            case 'c' -> value instanceof Value.IntegerValue(var number) ? character(number) : badVerb(verb, value);
             case 'f' -> decimal(precision, value);
             default -> badVerb(verb, value);
         };

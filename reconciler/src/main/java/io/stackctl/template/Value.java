@@ -12,7 +12,7 @@ public sealed interface Value {
     record Text(String text) implements Value {}
 
     /** An integer. */
-    record Whole(long number) implements Value {}
+    record IntegerValue(long number) implements Value {}
 
     record Decimal(double number) implements Value {}
 
@@ -65,7 +65,7 @@ public sealed interface Value {
     }
 
     static Value of(long number) {
-        return new Whole(number);
+        return new IntegerValue(number);
     }
 
     static Value of(boolean set) {
@@ -87,7 +87,7 @@ public sealed interface Value {
     default boolean truth() {
         return switch (this) {
             case Text(var text) -> !text.isEmpty();
-            case Whole(var number) -> number != 0;
+            case IntegerValue(var number) -> number != 0;
             case Decimal(var number) -> number != 0;
             case Flag(var set) -> set;
             case Items(var items) -> !items.isEmpty();
@@ -110,7 +110,7 @@ public sealed interface Value {
     default String text() {
         return switch (this) {
             case Text(var text) -> text;
-            case Whole(var number) -> Long.toString(number);
+            case IntegerValue(var number) -> Long.toString(number);
             case Decimal(var number) -> GoNumber.text(number);
             case Flag(var set) -> Boolean.toString(set);
             case Items(var items) ->
@@ -141,7 +141,7 @@ public sealed interface Value {
     default String kind() {
         return switch (this) {
             case Text _ -> "string";
-            case Whole _ -> "int";
+            case IntegerValue _ -> "int";
             case Decimal _ -> "float64";
             case Flag _ -> "bool";
             case Items _ -> "slice";

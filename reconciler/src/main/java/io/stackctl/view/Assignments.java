@@ -10,8 +10,8 @@ import io.stackctl.cluster.StoredSecret;
 import io.stackctl.cluster.Task;
 import io.stackctl.identity.SharedNames;
 import io.stackctl.spec.FileReference;
-import io.stackctl.spec.Pace;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.TaskTimings;
 import io.stackctl.spec.project.ProjectLifecycle;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -64,10 +64,10 @@ final class Assignments {
             return spec;
         }
         return spec.withRestart(current.restart())
-                .withPace(new Pace(
-                        task.pace().drain(),
-                        current.pace().progressDeadline(),
-                        task.pace().lease()));
+                .withTimings(new TaskTimings(
+                        task.timings().drain(),
+                        current.timings().progressDeadline(),
+                        task.timings().lease()));
     }
 
     /** Whether this change of a service's spec can change the assignments of its existing tasks. */
@@ -78,7 +78,7 @@ final class Assignments {
     /** Whether the specs agree on the in-place settings that agents read for every service. */
     private static boolean haveSameSettings(ServiceSpec one, ServiceSpec other) {
         return one.restart().equals(other.restart())
-                && one.pace().progressDeadline().equals(other.pace().progressDeadline());
+                && one.timings().progressDeadline().equals(other.timings().progressDeadline());
     }
 
     /** Returns empty until the network has a subnet and this node has a gateway on it. */

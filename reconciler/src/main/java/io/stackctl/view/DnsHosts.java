@@ -133,7 +133,7 @@ final class DnsHosts {
     }
 
     private static DnsHost.State stateOf(Task task) {
-        if (task.serving() instanceof Serving.In) {
+        if (task.serving() instanceof Serving.InRotation) {
             return DnsHost.State.SERVING;
         }
         if (ServiceDnsNames.isStarting(task)) {

@@ -62,7 +62,7 @@ public final class FallbackAssignments {
     private static ServiceSpec minimal(ServiceSpec spec) {
         return NewService.of(spec.name(), spec.container().image())
                 .withMode(spec.mode())
-                .withPace(spec.pace());
+                .withTimings(spec.timings());
     }
 
     private static ServiceSpec placeholder(ClusterState state, Task task) {

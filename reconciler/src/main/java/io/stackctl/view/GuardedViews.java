@@ -9,7 +9,7 @@ import io.stackctl.cluster.TaskKey;
 import java.util.Optional;
 
 /**
- * The steps of {@link Pictures} that concern one task or service, each with a fallback result in case a bug makes the
+ * The steps of {@link DesiredNodeStates} that concern one task or service, each with a fallback result in case a bug makes the
  * step throw.
  */
 final class GuardedViews {

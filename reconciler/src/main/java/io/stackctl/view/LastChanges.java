@@ -26,7 +26,7 @@ public record LastChanges(Revision shared, Table<NodeId, Revision> nodes, Table<
     }
 
     /** Adds the changes of one transaction. */
-    public LastChanges next(Pictures before, Pictures after) {
+    public LastChanges next(DesiredNodeStates before, DesiredNodeStates after) {
         var revision = after.state().revision();
         var changedNodes = new TreeSet<NodeId>();
         var changedNetworks = new TreeSet<NetworkId>();
@@ -59,7 +59,7 @@ public record LastChanges(Revision shared, Table<NodeId, Revision> nodes, Table<
     }
 
     /** Whether the node's desired state or registry credentials may have changed after the revision of {@code known}. */
-    public boolean concern(NodePicture known) {
+    public boolean concern(DesiredNodeState known) {
         var since = known.revision();
         return shared.compareTo(since) > 0 || isAfter(nodes, known.node(), since) || concernNetworks(known);
     }
@@ -75,7 +75,7 @@ public record LastChanges(Revision shared, Table<NodeId, Revision> nodes, Table<
         return new LastChanges(shared, nodes, TableMap.tableOf(later));
     }
 
-    private boolean concernNetworks(NodePicture known) {
+    private boolean concernNetworks(DesiredNodeState known) {
         Map<NetworkId, DnsZone> zones = known.zones();
         var candidates =
                 networks.size() < zones.size() ? networks.keys().filter(zones::containsKey) : zones.keySet().stream();
@@ -83,7 +83,7 @@ public record LastChanges(Revision shared, Table<NodeId, Revision> nodes, Table<
     }
 
     @SuppressWarnings("ReferenceEquality") // An equal but distinct object only costs an extra comparison per node.
-    private static boolean affectsAllNodes(Pictures before, Pictures after) {
+    private static boolean affectsAllNodes(DesiredNodeStates before, DesiredNodeStates after) {
         return before.common().nodes() != after.common().nodes()
                 || !before.frontends().equals(after.frontends())
                 || !before.state().logins().equals(after.state().logins())
@@ -93,7 +93,7 @@ public record LastChanges(Revision shared, Table<NodeId, Revision> nodes, Table<
     }
 
     /** Adds the networks whose DNS zone or addresses differ. */
-    static void collectNetworks(Common before, Common after, Set<NetworkId> changed) {
+    static void collectNetworks(SharedNodeState before, SharedNodeState after, Set<NetworkId> changed) {
         collect(before.zones().byNetwork(), after.zones().byNetwork(), changed);
         collect(before.endpoints().byNetwork(), after.endpoints().byNetwork(), changed);
         collect(before.services().byNetwork(), after.services().byNetwork(), changed);

@@ -14,9 +14,10 @@ import java.util.function.BiFunction;
 
 /** Assembles the desired state of one node from the views that all nodes share. */
 final class NodeStateAssembler {
-    private static final BiFunction<Pictures, Pictures, ChangedNetworks> CHANGED_NETWORKS = ChangedNetworks::between;
+    private static final BiFunction<DesiredNodeStates, DesiredNodeStates, ChangedNetworks> CHANGED_NETWORKS =
+            ChangedNetworks::between;
 
-    private final Pictures views;
+    private final DesiredNodeStates views;
     private final NodeId node;
     private final Table<TaskKey, TaskAssignment> tasks;
     private final boolean supportsVirtualIps;
@@ -32,7 +33,7 @@ final class NodeStateAssembler {
      * @param anyAttachable whether one of them has or had address ranges, which nodes get without a task
      */
     private record ChangedNetworks(Set<NetworkId> ids, Set<NetworkId> reconfigured, boolean anyAttachable) {
-        static ChangedNetworks between(Pictures before, Pictures after) {
+        static ChangedNetworks between(DesiredNodeStates before, DesiredNodeStates after) {
             Set<NetworkId> ids = new LinkedHashSet<>();
             before.state().networks().forEachChange(after.state().networks(), (id, _) -> ids.add(id), ids::add);
             boolean anyAttachable = ids.stream().anyMatch(id -> hasRanges(before, id) || hasRanges(after, id));
@@ -42,7 +43,7 @@ final class NodeStateAssembler {
             return new ChangedNetworks(ids, reconfigured, anyAttachable);
         }
 
-        private static boolean onlyGainedAddresses(Pictures before, Pictures after, NetworkId id) {
+        private static boolean onlyGainedAddresses(DesiredNodeStates before, DesiredNodeStates after, NetworkId id) {
             var old = before.state().networks().get(id).orElse(null);
             var current = after.state().networks().get(id).orElse(null);
             return old != null
@@ -51,7 +52,7 @@ final class NodeStateAssembler {
                     && current.with(old.gateways(), old.lastGiven()).equals(old);
         }
 
-        private static boolean hasRanges(Pictures views, NetworkId id) {
+        private static boolean hasRanges(DesiredNodeStates views, NetworkId id) {
             return views.state()
                     .networks()
                     .get(id)
@@ -60,7 +61,7 @@ final class NodeStateAssembler {
         }
     }
 
-    NodeStateAssembler(Pictures views, NodeId node) {
+    NodeStateAssembler(DesiredNodeStates views, NodeId node) {
         this.views = views;
         this.node = node;
         this.tasks = views.byNode().get(node).orElse(Table.empty());
@@ -71,13 +72,13 @@ final class NodeStateAssembler {
                 .isPresent();
     }
 
-    NodePicture fromScratch() {
+    DesiredNodeState fromScratch() {
         networkIds().forEach(this::put);
         return build();
     }
 
     /** Computes only the networks that differ from {@code before}, in which the node had the state {@code known}. */
-    NodePicture from(Pictures before, NodePicture known, Comparisons comparisons) {
+    DesiredNodeState from(DesiredNodeStates before, DesiredNodeState known, Comparisons comparisons) {
         boolean sameNodeAndSettings =
                 before.state().nodes().get(node).equals(views.state().nodes().get(node))
                         && before.state()
@@ -167,8 +168,8 @@ final class NodeStateAssembler {
         zones = zones.without(id);
     }
 
-    private NodePicture build() {
-        return new NodePicture(
+    private DesiredNodeState build() {
+        return new DesiredNodeState(
                 views.state().revision(),
                 node,
                 new TableMap<>(tasks),

@@ -35,7 +35,7 @@ public record ServiceAddressDelta(
         removed = Immutable.sorted((Map<NetworkId, SortedSet<Ipv4Address>>) removed);
     }
 
-    static ServiceAddressDelta between(NodePicture before, NodePicture after, Comparisons comparisons) {
+    static ServiceAddressDelta between(DesiredNodeState before, DesiredNodeState after, Comparisons comparisons) {
         var changed = new TreeMap<NetworkId, SortedMap<Ipv4Address, AddressChange>>();
         var removed = new TreeMap<NetworkId, SortedSet<Ipv4Address>>();
         TableMap.forEachReplaced(before.services(), after.services(), (network, current) -> {
@@ -59,7 +59,7 @@ public record ServiceAddressDelta(
 
     /** {@code overlays} lists the networks of the resulting state that span nodes. */
     SortedMap<NetworkId, Table<Ipv4Address, List<Ipv4Address>>> appliedTo(
-            NodePicture before, SortedSet<NetworkId> overlays) {
+            DesiredNodeState before, SortedSet<NetworkId> overlays) {
         var after = new TreeMap<NetworkId, Table<Ipv4Address, List<Ipv4Address>>>();
         for (var network : overlays) {
             var table = before.services().getOrDefault(network, Table.empty());

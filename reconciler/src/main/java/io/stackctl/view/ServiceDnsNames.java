@@ -42,7 +42,7 @@ final class ServiceDnsNames {
 
     /** The tasks that the load balancers send traffic to, in ID order. */
     static List<Task> serving(Table<TaskId, Task> tasks) {
-        return select(tasks, task -> task.serving() instanceof Serving.In && task.alive());
+        return select(tasks, task -> task.serving() instanceof Serving.InRotation && task.alive());
     }
 
     /**

@@ -33,7 +33,7 @@ final class TaskHostname {
      */
     static Optional<String> of(ClusterState state, Task task, ServiceSpec spec) {
         return spec.container()
-                .naming()
+                .dns()
                 .hostname()
                 .or(() -> ComposeIdentity.stableHostname(spec, task.slot()))
                 .filter(_ -> !isOneOff(spec))

@@ -6,7 +6,7 @@ import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
 import io.stackctl.schedule.Constraints;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import io.stackctl.schedule.Slots;
 import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.DataDirectory;
@@ -180,26 +180,26 @@ final class GroupLocation {
             return List.of(new Slot.Replica(1));
         }
         var slots = Slots.of(member.spec(), places(member), state.nodes());
-        return Stream.concat(slots.kept().stream().map(Place::slot), slots.missing().stream())
+        return Stream.concat(slots.kept().stream().map(SlotTasks::slot), slots.missing().stream())
                 .toList();
     }
 
     /** For each slot with a live task, the newest task that has a node, unless that node is lost or drained. */
     private Stream<Task> placedTasks(Member member) {
         return places(member).stream()
-                .filter(place -> place.occupants().stream().anyMatch(Task::alive))
-                .flatMap(
-                        place -> Stream.concat(place.occupants().reversed().stream(), place.tasks().reversed().stream())
-                                .filter(task -> task.node().isPresent())
-                                .limit(1))
+                .filter(slotTasks -> slotTasks.occupants().stream().anyMatch(Task::alive))
+                .flatMap(slotTasks -> Stream.concat(
+                                slotTasks.occupants().reversed().stream(), slotTasks.tasks().reversed().stream())
+                        .filter(task -> task.node().isPresent())
+                        .limit(1))
                 .filter(task -> task.node()
                         .flatMap(state.nodes()::get)
                         .filter(Node::keepsTasks)
                         .isPresent());
     }
 
-    private List<Place> places(Member member) {
-        return Place.all(state.tasks().of(member.key().service()));
+    private List<SlotTasks> places(Member member) {
+        return SlotTasks.all(state.tasks().of(member.key().service()));
     }
 
     /** Whether the service has a device, or a host path whose location the cluster does not record. */

@@ -3,8 +3,8 @@ package io.stackctl.volume;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Slot;
-import io.stackctl.release.Claims;
 import io.stackctl.release.Release;
+import io.stackctl.release.ReservedSpecs;
 import io.stackctl.spec.RunOnce;
 import io.stackctl.spec.ServiceSpec;
 import java.util.ArrayDeque;
@@ -34,7 +34,7 @@ public final class VolumeUsers {
     public static VolumeUsers of(ClusterState state) {
         var index = new VolumeUsers();
         for (Service service : state.services()) {
-            if (!service.removing() && !Claims.isFinishedJob(service)) {
+            if (!service.removing() && !ReservedSpecs.isFinishedJob(service)) {
                 // A quarantined service may have lost its spec.
                 state.specs().get(service.spec()).ifPresent(index::add);
             }

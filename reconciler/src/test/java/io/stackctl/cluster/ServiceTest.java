@@ -60,7 +60,7 @@ class ServiceTest {
     }
 
     private static Progress rolling(Progress.Direction direction) {
-        return new Progress.Rolling(direction, NOW, new Birth(Revision.ZERO, 0), Optional.empty(), 1);
+        return new Progress.Rolling(direction, NOW, new CreationOrder(Revision.ZERO, 0), Optional.empty(), 1);
     }
 
     private static Progress paused(Progress.Direction direction) {

@@ -2,10 +2,10 @@ package io.stackctl.plan;
 
 import io.stackctl.cluster.Applied;
 import io.stackctl.cluster.Attempts;
-import io.stackctl.cluster.Birth;
 import io.stackctl.cluster.Bytes;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.CreationOrder;
 import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
@@ -155,8 +155,8 @@ public final class Deploys {
                 Optional.of(node),
                 Desired.RUNNING,
                 Status.of(Phase.RUNNING, NOW, "started"),
-                new Serving.In(state.revision()),
-                new Birth(new Revision(1), index),
+                new Serving.InRotation(state.revision()),
+                new CreationOrder(new Revision(1), index),
                 NOW,
                 Optional.empty(),
                 NOW,

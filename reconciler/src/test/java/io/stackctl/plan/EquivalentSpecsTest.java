@@ -3,9 +3,9 @@ package io.stackctl.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.spec.AnonymousVolumes;
+import io.stackctl.spec.ContainerDns;
 import io.stackctl.spec.Healthcheck;
 import io.stackctl.spec.MountSpec;
-import io.stackctl.spec.Naming;
 import io.stackctl.spec.Privileges;
 import io.stackctl.spec.Resources;
 import io.stackctl.spec.ServiceSpec;
@@ -29,17 +29,17 @@ class EquivalentSpecsTest {
 
     @Test
     void onlyTheAddressesOfOneExtraHostAreOrdered() {
-        var db = new Naming.Host("db", "192.0.2.1");
-        var hosts = List.of(db, new Naming.Host("cache", "192.0.2.2"));
-        var addresses = List.of(db, new Naming.Host("db", "192.0.2.2"));
-        assertEquivalent(naming(hosts, List.of()), naming(hosts.reversed(), List.of()));
-        assertReplaces(naming(addresses, List.of()), naming(addresses.reversed(), List.of()), "extra_hosts db");
+        var db = new ContainerDns.Host("db", "192.0.2.1");
+        var hosts = List.of(db, new ContainerDns.Host("cache", "192.0.2.2"));
+        var addresses = List.of(db, new ContainerDns.Host("db", "192.0.2.2"));
+        assertEquivalent(dns(hosts, List.of()), dns(hosts.reversed(), List.of()));
+        assertReplaces(dns(addresses, List.of()), dns(addresses.reversed(), List.of()), "extra_hosts db");
     }
 
     @Test
     void dnsServersAreOrdered() {
         var servers = List.of("192.0.2.1", "192.0.2.2");
-        assertReplaces(naming(List.of(), servers), naming(List.of(), servers.reversed()), "dns");
+        assertReplaces(dns(List.of(), servers), dns(List.of(), servers.reversed()), "dns");
     }
 
     @Test
@@ -150,9 +150,8 @@ class EquivalentSpecsTest {
                         .toList()));
     }
 
-    private static ServiceSpec naming(List<Naming.Host> hosts, List<String> servers) {
-        var naming = new Naming(Optional.empty(), Optional.empty(), hosts, servers, List.of(), List.of());
-        return WEB.withContainer(
-                ContainerSpecCopy.of(WEB.container()).naming(naming).build());
+    private static ServiceSpec dns(List<ContainerDns.Host> hosts, List<String> servers) {
+        var dns = new ContainerDns(Optional.empty(), Optional.empty(), hosts, servers, List.of(), List.of());
+        return WEB.withContainer(ContainerSpecCopy.of(WEB.container()).dns(dns).build());
     }
 }

@@ -3,8 +3,8 @@ package io.stackctl.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.AttachedContainer;
-import io.stackctl.cluster.Birth;
 import io.stackctl.cluster.Change;
+import io.stackctl.cluster.CreationOrder;
 import io.stackctl.cluster.Network;
 import io.stackctl.cluster.Node;
 import io.stackctl.release.Release;
@@ -91,7 +91,7 @@ class NetworkLifetimeTest {
                 release,
                 Deploys.NOW,
                 deploys.context().ids(),
-                new Birth(state.revision().next(), 0));
+                new CreationOrder(state.revision().next(), 0));
         deploys.apply(((Planned.Accepted) planned).plan().changes());
 
         assertThat(Owners.stack(deploys.state(), "demo")

@@ -7,9 +7,9 @@ import io.stackctl.cluster.SealedLogin;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.ServiceLogins;
-import io.stackctl.reconcile.Memo;
 import io.stackctl.reconcile.Observed;
 import io.stackctl.reconcile.Reconciler;
+import io.stackctl.reconcile.TickCache;
 import io.stackctl.spec.ContentVersion;
 import io.stackctl.spec.Immutable;
 import java.util.List;
@@ -25,7 +25,7 @@ class ServiceLoginsTest {
     private static final String B = "b.example:5000";
 
     private final Deploys deploys = new Deploys("node-a");
-    private final Memo memo = new Memo();
+    private final TickCache tickCache = new TickCache();
 
     @Test
     void aLoginIsKeptForItsServiceAndIsNoPartOfThePlan() {
@@ -116,7 +116,7 @@ class ServiceLoginsTest {
         var observed = new Observed(Deploys.NOW, Deploys.NOW, Immutable.emptyMap());
         for (int tick = 0; tick < 50; tick++) {
             var changes = Reconciler.tick(
-                            deploys.state(), observed, deploys.context().ids(), memo)
+                            deploys.state(), observed, deploys.context().ids(), tickCache)
                     .changes();
             if (changes.isEmpty()) {
                 return;

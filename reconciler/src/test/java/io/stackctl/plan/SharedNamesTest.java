@@ -68,7 +68,7 @@ class SharedNamesTest {
         return spec.withContainer(new ContainerSpec(
                 old.image(),
                 old.command(),
-                old.naming(),
+                old.dns(),
                 Immutable.sorted(Map.of(Namespace.LABEL, stack)),
                 old.mounts(),
                 old.secrets(),

@@ -3,6 +3,7 @@ package io.stackctl.plan;
 import io.stackctl.spec.Command;
 import io.stackctl.spec.ConfigSpec;
 import io.stackctl.spec.Constraint;
+import io.stackctl.spec.ContainerDns;
 import io.stackctl.spec.ContainerSpec;
 import io.stackctl.spec.ContentVersion;
 import io.stackctl.spec.EndpointMode;
@@ -10,11 +11,9 @@ import io.stackctl.spec.FileReference;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.MountSpec;
-import io.stackctl.spec.Naming;
 import io.stackctl.spec.NetworkAttachment;
 import io.stackctl.spec.NetworkSpec;
 import io.stackctl.spec.NodeAccess;
-import io.stackctl.spec.Pace;
 import io.stackctl.spec.Placement;
 import io.stackctl.spec.PortSpec;
 import io.stackctl.spec.Privileges;
@@ -24,6 +23,7 @@ import io.stackctl.spec.Rollout;
 import io.stackctl.spec.SecretSpec;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.StackSpec;
+import io.stackctl.spec.TaskTimings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -96,7 +96,7 @@ public final class Specs {
                 new ContainerSpec(
                         "image:1",
                         Command.OF_IMAGE,
-                        Naming.DEFAULT,
+                        ContainerDns.DEFAULT,
                         Immutable.emptyMap(),
                         List.of(),
                         List.of(),
@@ -116,7 +116,7 @@ public final class Specs {
                 List.of(new NetworkAttachment(network, List.of(), Immutable.emptyMap(), Optional.empty())),
                 List.of(),
                 EndpointMode.VIP,
-                new Pace(Duration.ZERO, Duration.ofMinutes(10)),
+                new TaskTimings(Duration.ZERO, Duration.ofMinutes(10)),
                 Optional.empty(),
                 0);
     }
@@ -146,7 +146,7 @@ public final class Specs {
         return spec.withContainer(new ContainerSpec(
                 old.image(),
                 old.command(),
-                old.naming(),
+                old.dns(),
                 old.labels(),
                 List.of(mounts),
                 old.secrets(),
@@ -183,7 +183,7 @@ public final class Specs {
         return spec.withContainer(new ContainerSpec(
                 old.image(),
                 change.apply(old.command()),
-                old.naming(),
+                old.dns(),
                 old.labels(),
                 old.mounts(),
                 old.secrets(),
@@ -245,7 +245,7 @@ public final class Specs {
                 spec.networks(),
                 spec.ports(),
                 mode,
-                spec.pace(),
+                spec.timings(),
                 spec.dependencies(),
                 spec.forceUpdate());
     }
@@ -265,7 +265,7 @@ public final class Specs {
                 spec.networks(),
                 ports,
                 spec.endpointMode(),
-                spec.pace(),
+                spec.timings(),
                 spec.dependencies(),
                 spec.forceUpdate());
     }

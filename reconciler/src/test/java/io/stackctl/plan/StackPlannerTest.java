@@ -117,7 +117,7 @@ class StackPlannerTest {
 
         assertThat(deploys.accepted(without, Deploys.PRUNE).steps())
                 .contains(new PlanStep.Remove(old, 2, PlanStep.Remove.Reason.PRUNED));
-        assertThat(deploys.deploy(without).steps()).contains(new PlanStep.Keep(old, PlanStep.Keep.Reason.LEFT_FILE));
+        assertThat(deploys.deploy(without).steps()).contains(new PlanStep.Keep(old, PlanStep.Keep.Reason.NOT_IN_FILES));
         assertThat(current().services()).containsOnlyKeys("old", "web");
 
         deploys.deploy(without, Deploys.PRUNE);

@@ -68,7 +68,7 @@ class StepwiseDeployTest {
                 List.of(),
                 spec.ports(),
                 spec.endpointMode(),
-                spec.pace(),
+                spec.timings(),
                 spec.dependencies(),
                 spec.forceUpdate());
     }

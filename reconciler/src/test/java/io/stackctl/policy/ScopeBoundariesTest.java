@@ -142,7 +142,7 @@ class ScopeBoundariesTest {
     private static List<String> needsOnSharedNetwork(String hostname) {
         var spec = WEB.withNetworks(List.of(PolicyExamples.attachment("bank_default")));
         return needs(
-                STATE, Records.with(spec, "container.naming.hostname", Optional.of(hostname)), "network=bank_default");
+                STATE, Records.with(spec, "container.dns.hostname", Optional.of(hostname)), "network=bank_default");
     }
 
     private static Optional<DeployScope> scope(ClusterState state, Grant grant, ServiceSpec spec) {

@@ -2,10 +2,10 @@ package io.stackctl.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stackctl.cluster.Answered;
-import io.stackctl.cluster.Answers;
 import io.stackctl.cluster.Limits;
 import io.stackctl.cluster.RequestId;
+import io.stackctl.cluster.RequestResult;
+import io.stackctl.cluster.RequestResults;
 import io.stackctl.cluster.Revision;
 import java.time.Instant;
 import java.util.List;
@@ -15,12 +15,12 @@ class RequestExpiryTest {
     private static final Instant BEGIN = Instant.ofEpochSecond(1_800_000_000);
 
     /** Returns replies recorded one second apart. */
-    private static Answers responds(int count) {
-        var responses = Answers.NONE;
+    private static RequestResults responds(int count) {
+        var responses = RequestResults.NONE;
         for (int number = 1; number <= count; number++) {
             responses = responses.with(
                     List.of(new RequestId("request-" + number)),
-                    new Answered(new Revision(number), BEGIN.plusSeconds(number)));
+                    new RequestResult(new Revision(number), BEGIN.plusSeconds(number)));
         }
         return responses;
     }
@@ -40,14 +40,14 @@ class RequestExpiryTest {
         var responses = responds(most);
         assertThat(RequestExpiry.expiredThrough(responses, BEGIN)).isEmpty();
         responses = responses.with(
-                List.of(new RequestId("one-more")), new Answered(new Revision(most + 1), BEGIN.plusSeconds(most)));
+                List.of(new RequestId("one-more")), new RequestResult(new Revision(most + 1), BEGIN.plusSeconds(most)));
         var through = RequestExpiry.expiredThrough(responses, BEGIN).orElseThrow();
         assertThat(responses.after(through).size()).isEqualTo(Limits.REQUESTS);
     }
 
     @Test
     void thereIsNothingToForgetOfNothing() {
-        assertThat(RequestExpiry.nextExpiry(Answers.NONE)).isEmpty();
-        assertThat(RequestExpiry.expiredThrough(Answers.NONE, BEGIN)).isEmpty();
+        assertThat(RequestExpiry.nextExpiry(RequestResults.NONE)).isEmpty();
+        assertThat(RequestExpiry.expiredThrough(RequestResults.NONE, BEGIN)).isEmpty();
     }
 }

@@ -8,7 +8,7 @@ import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Task;
 import io.stackctl.plan.Specs;
 import io.stackctl.rollout.Retry;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.Restart;
 import java.time.Duration;
@@ -109,7 +109,7 @@ class RetryTest {
         Mode mode = job ? new Mode.ReplicatedJob(1, 1) : new Mode.Replicated(1);
         return Retry.of(
                 Specs.service("web").withRestart(policy).withMode(mode),
-                Place.all(List.of(ended)).getFirst(),
+                SlotTasks.all(List.of(ended)).getFirst(),
                 ended);
     }
 }

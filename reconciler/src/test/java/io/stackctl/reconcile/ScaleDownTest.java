@@ -5,15 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
-import io.stackctl.schedule.Place;
 import io.stackctl.schedule.ScaleDown;
+import io.stackctl.schedule.SlotTasks;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The scenario comes from Docker's scale-down test. */
 class ScaleDownTest {
-    private static final List<Place> SEVEN = places(
+    private static final List<SlotTasks> SEVEN = places(
             Tasks.task(1, "n1", Phase.RUNNING),
             Tasks.task(2, "n1", Phase.STARTING),
             Tasks.task(3, "n2", Phase.RUNNING),
@@ -32,28 +32,28 @@ class ScaleDownTest {
 
     @Test
     void ofTwoOnOneNodeTheOneThatDoesNotRunGoes() {
-        var places = places(Tasks.task(1, "n1", Phase.STARTING), Tasks.task(2, "n1", Phase.RUNNING));
-        assertThat(kept(places, 1)).containsExactly(2);
+        var tasksBySlot = places(Tasks.task(1, "n1", Phase.STARTING), Tasks.task(2, "n1", Phase.RUNNING));
+        assertThat(kept(tasksBySlot, 1)).containsExactly(2);
     }
 
     @Test
     void aSlotThatRunsStaysAlsoWhileAnUpdateHasASecondTaskForIt() {
-        var updated = new Place(
+        var updated = new SlotTasks(
                 new Slot.Replica(1), List.of(Tasks.task(1, "n1", Phase.RUNNING), Tasks.task(1, "", Phase.NEW)));
-        var failing = new Place(new Slot.Replica(2), List.of(Tasks.task(2, "n2", Phase.STARTING)));
+        var failing = new SlotTasks(new Slot.Replica(2), List.of(Tasks.task(2, "n2", Phase.STARTING)));
         assertThat(kept(List.of(updated, failing), 1)).containsExactly(1);
     }
 
-    private static List<Place> places(Task... tasks) {
+    private static List<SlotTasks> places(Task... tasks) {
         return Stream.of(tasks)
-                .map(task -> new Place(task.slot(), List.of(task)))
+                .map(task -> new SlotTasks(task.slot(), List.of(task)))
                 .toList();
     }
 
-    private static List<Integer> kept(List<Place> places, int replicas) {
-        return ScaleDown.keepFirst(places).stream()
+    private static List<Integer> kept(List<SlotTasks> tasksBySlot, int replicas) {
+        return ScaleDown.keepFirst(tasksBySlot).stream()
                 .limit(replicas)
-                .map(place -> place.slot() instanceof Slot.Replica(int number) ? number : 0)
+                .map(slotTasks -> slotTasks.slot() instanceof Slot.Replica(int number) ? number : 0)
                 .toList();
     }
 }

@@ -2,7 +2,7 @@ package io.stackctl.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stackctl.cluster.Birth;
+import io.stackctl.cluster.CreationOrder;
 import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Revision;
@@ -40,15 +40,16 @@ class SlotIndexTest {
                 index.put(task);
             }
             var again = SlotIndex.of(table.of(service));
-            assertThat(index.places()).isEqualTo(again.places());
-            assertThat(again.places())
-                    .allSatisfy(place -> assertThat(index.place(place.slot())).contains(place));
+            assertThat(index.tasksBySlot()).isEqualTo(again.tasksBySlot());
+            assertThat(again.tasksBySlot())
+                    .allSatisfy(slotTasks ->
+                            assertThat(index.place(slotTasks.slot())).contains(slotTasks));
         }
     }
 
     /** Returns a task that is not necessarily the newest in its slot. */
     private static Task born(int number, Random random) {
-        var birth = new Birth(new Revision(random.nextInt(CHANGES)), number);
-        return Tasks.born(1 + random.nextInt(SLOTS), "task" + number, birth);
+        var creationOrder = new CreationOrder(new Revision(random.nextInt(CHANGES)), number);
+        return Tasks.born(1 + random.nextInt(SLOTS), "task" + number, creationOrder);
     }
 }

@@ -1,7 +1,7 @@
 package io.stackctl.reconcile;
 
 import io.stackctl.cluster.Attempts;
-import io.stackctl.cluster.Birth;
+import io.stackctl.cluster.CreationOrder;
 import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Phase;
@@ -36,7 +36,7 @@ final class Tasks {
                 Desired.RUNNING,
                 Status.of(phase, START, ""),
                 Serving.PENDING,
-                new Birth(Revision.ZERO, replica),
+                new CreationOrder(Revision.ZERO, replica),
                 START,
                 Optional.empty(),
                 START,
@@ -78,7 +78,7 @@ final class Tasks {
     }
 
     /** Returns a task for the replica with the given ID and position in the Raft log. */
-    static Task born(int replica, String id, Birth born) {
+    static Task born(int replica, String id, CreationOrder born) {
         var task = task(replica, "n1", Phase.RUNNING);
         return new Task(
                 new TaskKey(task.service(), new TaskId(id)),

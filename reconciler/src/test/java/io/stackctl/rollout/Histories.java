@@ -1,7 +1,7 @@
 package io.stackctl.rollout;
 
 import io.stackctl.cluster.Attempts;
-import io.stackctl.cluster.Birth;
+import io.stackctl.cluster.CreationOrder;
 import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Phase;
@@ -17,10 +17,10 @@ import io.stackctl.cluster.TaskKey;
 import io.stackctl.cluster.reason.TaskActivity;
 import io.stackctl.cluster.reason.WaitReason;
 import io.stackctl.plan.Specs;
-import io.stackctl.schedule.Place;
-import io.stackctl.spec.Pace;
+import io.stackctl.schedule.SlotTasks;
 import io.stackctl.spec.Restart;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.TaskTimings;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -37,19 +37,19 @@ final class Histories {
     static final Instant NOW = Instant.parse("2030-01-01T00:00:00Z");
     static final ServiceSpec SPEC = Specs.service("web")
             .withRestart(new Restart(Restart.Condition.ANY, Duration.ofSeconds(1), 0, Duration.ZERO))
-            .withPace(new Pace(Duration.ZERO, Duration.ofMinutes(10)));
+            .withTimings(new TaskTimings(Duration.ZERO, Duration.ofMinutes(10)));
 
     private Histories() {}
 
     /** Slots are separated by slashes. */
-    static List<Place> slots(String histories) {
+    static List<SlotTasks> slots(String histories) {
         String[] each = histories.split("/", -1);
         return IntStream.range(0, each.length)
                 .mapToObj(index -> slot(index + 1, each[index].strip()))
                 .toList();
     }
 
-    static Place slot(int replica, String history) {
+    static SlotTasks slot(int replica, String history) {
         List<String[]> steps = Stream.of(history.split(" ", -1))
                 .map(step -> step.split(":", -1))
                 .toList();
@@ -59,14 +59,14 @@ final class Histories {
         for (String[] step : steps) {
             Attempts attempts = tasks.isEmpty()
                     ? Attempts.NONE
-                    : Retry.of(SPEC, Place.all(tasks).getFirst(), tasks.getLast())
+                    : Retry.of(SPEC, SlotTasks.all(tasks).getFirst(), tasks.getLast())
                             .orElseThrow()
                             .attempts();
             Instant end = start.plusSeconds(Integer.parseInt(step[1]));
             tasks.add(task(replica, step[0], start, end, attempts));
             start = end;
         }
-        return Place.all(tasks).getFirst();
+        return SlotTasks.all(tasks).getFirst();
     }
 
     private static Task task(int replica, String outcome, Instant start, Instant end, Attempts attempts) {
@@ -95,7 +95,7 @@ final class Histories {
                 false,
                 List.of(),
                 new TreeMap<>());
-        Serving serving = phase == Phase.RUNNING ? new Serving.In(Revision.ZERO) : Serving.PENDING;
+        Serving serving = phase == Phase.RUNNING ? new Serving.InRotation(Revision.ZERO) : Serving.PENDING;
         var task = new Task(
                 new TaskKey(new ServiceId("web"), new TaskId("t" + replica + "x" + attempts.total())),
                 SpecVersion.FIRST,
@@ -104,7 +104,7 @@ final class Histories {
                 phase.terminal() ? Desired.SHUTDOWN : Desired.RUNNING,
                 status,
                 phase.terminal() ? Serving.OUT : serving,
-                new Birth(Revision.ZERO, attempts.total()),
+                new CreationOrder(Revision.ZERO, attempts.total()),
                 start,
                 Optional.empty(),
                 start,

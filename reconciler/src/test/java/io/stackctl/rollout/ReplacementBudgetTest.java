@@ -2,7 +2,7 @@ package io.stackctl.rollout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import io.stackctl.spec.Rollout;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -38,7 +38,7 @@ class ReplacementBudgetTest {
     })
     void theFirstUpdatedSlotDecidesHowManyOfThreeOthersFollow(
             String history, SlotAvailability.Role role, double ratio, int updatable) {
-        Place updated = Histories.slot(4, history);
+        SlotTasks updated = Histories.slot(4, history);
         var slots = new ArrayList<>(Histories.slots("up:60 / up:60 / up:60").stream()
                 .map(SlotAvailability::outdated)
                 .toList());

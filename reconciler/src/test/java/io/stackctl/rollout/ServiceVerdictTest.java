@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.Advice;
 import io.stackctl.cluster.reason.WaitReason;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,13 +30,14 @@ class ServiceVerdictTest {
         "crash:9000 crash:30 up:1, Up, 1, false"
     })
     void onlyFailuresSinceTheLastRecoveryCount(String history, String expected, int failures, boolean broken) {
-        Place place = Histories.slot(1, history);
-        ServiceVerdict verdict = ServiceVerdict.ofSlot(Histories.SPEC, place, Histories.NOW);
+        SlotTasks slotTasks = Histories.slot(1, history);
+        ServiceVerdict verdict = ServiceVerdict.ofSlot(Histories.SPEC, slotTasks, Histories.NOW);
 
         assertThat(verdict.getClass().getSimpleName()).isEqualTo(expected);
         assertThat(verdict.isBroken(Histories.NOW)).isEqualTo(broken);
-        assertThat(place.newest().attempts().consecutive()).isEqualTo(failures);
-        assertThat(place.newest().attempts().total()).isEqualTo(place.tasks().size() - 1);
+        assertThat(slotTasks.newest().attempts().consecutive()).isEqualTo(failures);
+        assertThat(slotTasks.newest().attempts().total())
+                .isEqualTo(slotTasks.tasks().size() - 1);
     }
 
     @Test

@@ -2,7 +2,7 @@ package io.stackctl.rollout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,7 +21,7 @@ class StartWatchTest {
     })
     void judgesWhatHappenedSinceTheCommand(String history, int watchedSeconds, String expected) {
         var watch = new StartWatch(Histories.NOW.minusSeconds(60));
-        List<Place> slots = Histories.slots(history);
+        List<SlotTasks> slots = Histories.slots(history);
         watch.observe(Histories.SPEC, slots, Histories.NOW);
 
         assertThat(watch.observe(Histories.SPEC, slots, Histories.NOW.plusSeconds(watchedSeconds))

@@ -1,9 +1,9 @@
 package io.stackctl.schedule;
 
 import io.stackctl.cluster.Attempts;
-import io.stackctl.cluster.Birth;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.CreationOrder;
 import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Network;
 import io.stackctl.cluster.NetworkId;
@@ -123,7 +123,7 @@ final class Cluster {
                 Desired.RUNNING,
                 Status.of(Phase.NEW, now, "new"),
                 Serving.PENDING,
-                new Birth(new Revision(made), 0),
+                new CreationOrder(new Revision(made), 0),
                 now,
                 Optional.empty(),
                 now,

@@ -2,6 +2,7 @@ package io.stackctl.schedule;
 
 import io.stackctl.spec.Command;
 import io.stackctl.spec.Constraint;
+import io.stackctl.spec.ContainerDns;
 import io.stackctl.spec.ContainerSpec;
 import io.stackctl.spec.EndpointMode;
 import io.stackctl.spec.Hooks;
@@ -9,10 +10,8 @@ import io.stackctl.spec.Immutable;
 import io.stackctl.spec.LogDriver;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.MountSpec;
-import io.stackctl.spec.Naming;
 import io.stackctl.spec.NetworkAttachment;
 import io.stackctl.spec.NodeAccess;
-import io.stackctl.spec.Pace;
 import io.stackctl.spec.Placement;
 import io.stackctl.spec.Platform;
 import io.stackctl.spec.PortSpec;
@@ -21,6 +20,7 @@ import io.stackctl.spec.Resources;
 import io.stackctl.spec.Restart;
 import io.stackctl.spec.Rollout;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.TaskTimings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -158,7 +158,7 @@ public final class Specs {
                 new ContainerSpec(
                         "image:1",
                         Command.OF_IMAGE,
-                        Naming.DEFAULT,
+                        ContainerDns.DEFAULT,
                         Immutable.emptyMap(),
                         mounts,
                         List.of(),
@@ -178,7 +178,7 @@ public final class Specs {
                 List.of(),
                 ports,
                 EndpointMode.VIP,
-                new Pace(Duration.ZERO, Duration.ofMinutes(10)),
+                new TaskTimings(Duration.ZERO, Duration.ofMinutes(10)),
                 Optional.empty(),
                 0);
     }

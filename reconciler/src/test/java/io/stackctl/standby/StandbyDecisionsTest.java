@@ -3,10 +3,10 @@ package io.stackctl.standby;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.Attempts;
-import io.stackctl.cluster.Birth;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterSettings;
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.CreationOrder;
 import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.Node;
@@ -183,7 +183,7 @@ class StandbyDecisionsTest {
                 Desired.RUNNING,
                 Status.of(Phase.RUNNING, START, "started"),
                 Serving.PENDING,
-                new Birth(new Revision(1), 0),
+                new CreationOrder(new Revision(1), 0),
                 START,
                 Optional.empty(),
                 START,

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.AttachedContainer;
 import io.stackctl.cluster.Attempts;
-import io.stackctl.cluster.Birth;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.CreationOrder;
 import io.stackctl.cluster.DataPath;
 import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Network;
@@ -52,9 +52,9 @@ import org.junit.jupiter.api.Test;
 class ServiceAddressesTest {
     private static final NetworkId BACK = new NetworkId("back");
     private static final NodeId NODE = new NodeId("n1");
-    private static final Serving IN = new Serving.In(Revision.ZERO);
+    private static final Serving IN = new Serving.InRotation(Revision.ZERO);
 
-    private final Pictures start = Pictures.of(ClusterState.EMPTY.with(List.of(
+    private final DesiredNodeStates start = DesiredNodeStates.of(ClusterState.EMPTY.with(List.of(
             new Change.PutNode(node("n1", true)),
             new Change.PutNode(node("n2", true)),
             new Change.PutNode(node("apart", false)),
@@ -114,7 +114,7 @@ class ServiceAddressesTest {
     @Test
     void aTaskThatComesOrGoesIsReportedAlone() {
         var next = follow(new Change.PutTask(task("web", 3, "n2", "10.9.0.13", IN)));
-        var delta = PictureDelta.between(start.picture(NODE), next.picture(NODE), Comparisons.UNCACHED)
+        var delta = NodeStateDelta.between(start.desiredState(NODE), next.desiredState(NODE), Comparisons.UNCACHED)
                 .services();
         assertThat(delta.removed()).isEmpty();
         assertThat(delta.changed().get(BACK))
@@ -200,37 +200,38 @@ class ServiceAddressesTest {
                 new Change.PutTask(task("web", 2, "n1", "10.9.0.2", IN)));
         var after = joined.state().with(changes).restoredAs(new Revision(2), Instant.EPOCH);
         var left = joined.next(after, changes, ViewGuard.NONE);
-        assertThat(left.picture(NODE)).isEqualTo(Pictures.of(after).picture(NODE));
+        assertThat(left.desiredState(NODE))
+                .isEqualTo(DesiredNodeStates.of(after).desiredState(NODE));
         assertThat(reached(left).contains(address("10.9.0.2"))).isTrue();
     }
 
     /**
      * Applies the changes, and checks that incremental updates produce the same desired node state as a full rebuild.
      */
-    private Pictures follow(Change... changes) {
+    private DesiredNodeStates follow(Change... changes) {
         var after = start.state().with(List.of(changes)).restoredAs(new Revision(1), Instant.EPOCH);
         var next = start.next(after, List.of(changes), ViewGuard.NONE);
-        var again = Pictures.of(after).picture(NODE);
-        var before = start.picture(NODE);
-        assertThat(next.picture(NODE)).isEqualTo(again);
-        assertThat(PictureDelta.between(before, again, Comparisons.UNCACHED).appliedTo(before, new Revision(1)))
+        var again = DesiredNodeStates.of(after).desiredState(NODE);
+        var before = start.desiredState(NODE);
+        assertThat(next.desiredState(NODE)).isEqualTo(again);
+        assertThat(NodeStateDelta.between(before, again, Comparisons.UNCACHED).appliedTo(before, new Revision(1)))
                 .isEqualTo(again);
-        assertThat(PictureDelta.inDetail(before, again).appliedTo(before, new Revision(1)))
+        assertThat(NodeStateDelta.inDetail(before, again).appliedTo(before, new Revision(1)))
                 .isEqualTo(again);
         return next;
     }
 
-    private static String served(Pictures nodeStates) {
-        return String.valueOf(nodeStates.picture(NODE).services().get(BACK));
+    private static String served(DesiredNodeStates nodeStates) {
+        return String.valueOf(nodeStates.desiredState(NODE).services().get(BACK));
     }
 
-    private static Map<String, List<Ipv4Address>> names(Pictures nodeStates) {
-        return Objects.requireNonNull(nodeStates.picture(NODE).zones().get(BACK))
+    private static Map<String, List<Ipv4Address>> names(DesiredNodeStates nodeStates) {
+        return Objects.requireNonNull(nodeStates.desiredState(NODE).zones().get(BACK))
                 .names();
     }
 
-    private static Table<Ipv4Address, String> reached(Pictures nodeStates) {
-        return Objects.requireNonNull(nodeStates.picture(NODE).endpoints().get(BACK));
+    private static Table<Ipv4Address, String> reached(DesiredNodeStates nodeStates) {
+        return Objects.requireNonNull(nodeStates.desiredState(NODE).endpoints().get(BACK));
     }
 
     private static List<Ipv4Address> addresses(String... all) {
@@ -291,7 +292,7 @@ class ServiceAddressesTest {
                 Desired.RUNNING,
                 Status.of(Phase.RUNNING, Instant.EPOCH, ""),
                 serving,
-                new Birth(Revision.ZERO, replica),
+                new CreationOrder(Revision.ZERO, replica),
                 Instant.EPOCH,
                 Optional.empty(),
                 Instant.EPOCH,

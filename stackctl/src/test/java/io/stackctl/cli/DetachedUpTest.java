@@ -9,7 +9,7 @@ import static io.stackctl.cli.Samples.task;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cli.Samples.TaskBuilder;
-import io.stackctl.cluster.Birth;
+import io.stackctl.cluster.CreationOrder;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Revision;
@@ -52,7 +52,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** {@code up -d --project} for a deploy that takes its services from version 1 to version 2. */
 class DetachedUpTest {
     private static final Progress ROLLING = new Progress.Rolling(
-            Progress.Direction.FORWARD, START, new Birth(new Revision(100), 0), Optional.empty(), 2);
+            Progress.Direction.FORWARD, START, new CreationOrder(new Revision(100), 0), Optional.empty(), 2);
     private static final Effect REPLACED = new Effect.TasksReplaced(2, Rollout.Order.START_FIRST, 1, false);
 
     private final FakeCluster cluster = new FakeCluster();

@@ -248,7 +248,7 @@ class FailedDeployTest {
                 paused.stackRevision(),
                 paused.services(),
                 paused.nodes(),
-                paused.at().plus(service.spec().pace().progressDeadline()),
+                paused.at().plus(service.spec().timings().progressDeadline()),
                 Optional.empty());
     }
 

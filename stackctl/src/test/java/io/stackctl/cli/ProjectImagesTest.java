@@ -223,7 +223,7 @@ class ProjectImagesTest {
                 List.of(),
                 StackRevision.Result.ROLLING,
                 Optional.empty(),
-                Optional.of(new StackRevision.Rest(Optional.empty(), List.of())),
+                Optional.of(new StackRevision.PendingDeploy(Optional.empty(), List.of())),
                 "",
                 Optional.empty(),
                 new RevisionOrigin.Requested(),

@@ -25,7 +25,7 @@ class ProjectStandbyTest {
             assertThat(deploy.code()).as(deploy.err()).isZero();
             assertThat(SpecCodec.fromMessage(cluster.deploys.getFirst().getStack())
                             .services())
-                    .filteredOn(spec -> spec.pace().lease().isPresent())
+                    .filteredOn(spec -> spec.timings().lease().isPresent())
                     .map(spec -> spec.name())
                     .containsExactly("demo_db", "demo_indexer");
         }

@@ -1,7 +1,7 @@
 package io.stackctl.cli;
 
 import io.stackctl.cluster.Attempts;
-import io.stackctl.cluster.Birth;
+import io.stackctl.cluster.CreationOrder;
 import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
@@ -26,6 +26,7 @@ import io.stackctl.cluster.reason.TaskActivity;
 import io.stackctl.report.ServiceState;
 import io.stackctl.report.StackStatus;
 import io.stackctl.spec.Command;
+import io.stackctl.spec.ContainerDns;
 import io.stackctl.spec.ContainerSpec;
 import io.stackctl.spec.EndpointMode;
 import io.stackctl.spec.Healthcheck;
@@ -33,9 +34,7 @@ import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Lease;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.MountSpec;
-import io.stackctl.spec.Naming;
 import io.stackctl.spec.NodeAccess;
-import io.stackctl.spec.Pace;
 import io.stackctl.spec.Placement;
 import io.stackctl.spec.Platform;
 import io.stackctl.spec.PortSpec;
@@ -44,6 +43,7 @@ import io.stackctl.spec.Resources;
 import io.stackctl.spec.Restart;
 import io.stackctl.spec.Rollout;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.TaskTimings;
 import io.stackctl.view.StackPhase;
 import io.stackctl.wire.LegacyTaskText;
 import java.time.Duration;
@@ -255,7 +255,7 @@ public final class Samples {
             var container = new ContainerSpec(
                     image,
                     Command.OF_IMAGE,
-                    Naming.DEFAULT,
+                    ContainerDns.DEFAULT,
                     new TreeMap<>(),
                     mounts,
                     List.of(),
@@ -281,7 +281,7 @@ public final class Samples {
                     List.of(),
                     ports,
                     EndpointMode.VIP,
-                    new Pace(Duration.ZERO, Duration.ofMinutes(10), lease),
+                    new TaskTimings(Duration.ZERO, Duration.ofMinutes(10), lease),
                     Optional.empty(),
                     0);
         }
@@ -428,7 +428,7 @@ public final class Samples {
                                     .map(LegacyTaskText::warning)
                                     .toList()),
                     serving,
-                    new Birth(new Revision(born), 0),
+                    new CreationOrder(new Revision(born), 0),
                     START,
                     after,
                     notBefore,
@@ -452,7 +452,7 @@ public final class Samples {
     }
 
     public static TaskBuilder serving(TaskBuilder task) {
-        task.serving = new Serving.In(new Revision(101));
+        task.serving = new Serving.InRotation(new Revision(101));
         task.runningSince = Optional.of(START.plusMillis(7100));
         return task;
     }

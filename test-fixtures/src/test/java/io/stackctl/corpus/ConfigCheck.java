@@ -1,8 +1,8 @@
 package io.stackctl.corpus;
 
+import io.stackctl.compose.ComposeDialect;
 import io.stackctl.compose.ComposeLoader;
 import io.stackctl.compose.ConfigPrinter;
-import io.stackctl.compose.Reading;
 import io.stackctl.diagnostic.Diagnostic;
 import io.stackctl.diagnostic.DiagnosticPrinter;
 import io.stackctl.diagnostic.Palette;
@@ -20,7 +20,7 @@ final class ConfigCheck {
 
     /** {@code config --compat}. */
     static Verdict asPeer(CorpusCase one) {
-        ComposeLoader.Shown loaded = load(one, Reading.DOCKER_STACK);
+        ComposeLoader.MergedFiles loaded = load(one, ComposeDialect.DOCKER_STACK);
         if (one.config().isEmpty() && loaded.tree().isPresent()) {
             return new Verdict.Different(List.of("accepted, but Docker refuses it"));
         }
@@ -29,19 +29,19 @@ final class ConfigCheck {
 
     /** {@code config} without {@code --compat}. */
     static Verdict asOurs(CorpusCase one) {
-        ComposeLoader.Shown loaded = load(one, Reading.STACKCTL);
+        ComposeLoader.MergedFiles loaded = load(one, ComposeDialect.STACKCTL);
         if (one.config().isEmpty() && loaded.tree().isPresent()) {
             return new Verdict.Wider(
-                    load(one, Reading.DOCKER_STACK).diagnostics().errors());
+                    load(one, ComposeDialect.DOCKER_STACK).diagnostics().errors());
         }
         return compare(one, loaded);
     }
 
-    private static ComposeLoader.Shown load(CorpusCase one, Reading reading) {
-        return ComposeLoader.loadForDisplay(one.names(), one.environment(), one.files(), one.interpolate(), reading);
+    private static ComposeLoader.MergedFiles load(CorpusCase one, ComposeDialect dialect) {
+        return ComposeLoader.loadForDisplay(one.names(), one.environment(), one.files(), one.interpolate(), dialect);
     }
 
-    private static Verdict compare(CorpusCase one, ComposeLoader.Shown loaded) {
+    private static Verdict compare(CorpusCase one, ComposeLoader.MergedFiles loaded) {
         Optional<String> printed = loaded.tree().map(ConfigPrinter::print);
         if (one.config().isEmpty()) {
             return loaded.diagnostics().hasErrors()

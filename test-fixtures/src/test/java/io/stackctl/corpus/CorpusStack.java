@@ -1,9 +1,9 @@
 package io.stackctl.corpus;
 
 import io.stackctl.cli.binds.ProjectBinds;
+import io.stackctl.compose.ComposeDialect;
 import io.stackctl.compose.ComposeLoader;
 import io.stackctl.compose.EnvironmentFiles;
-import io.stackctl.compose.Reading;
 import io.stackctl.compose.model.ComposeFile;
 import io.stackctl.convert.StackConverter;
 import io.stackctl.diagnostic.Diagnostic;
@@ -24,8 +24,8 @@ sealed interface CorpusStack {
     record Unreadable(List<Diagnostic> errors) implements CorpusStack {}
 
     static CorpusStack asPlainStack(CorpusCase one) {
-        var loaded = ComposeLoader.load(one.names(), one.environment(), one.files(), Reading.STACKCTL);
-        return convert(loaded, one.files(), Reading.STACKCTL);
+        var loaded = ComposeLoader.load(one.names(), one.environment(), one.files(), ComposeDialect.STACKCTL);
+        return convert(loaded, one.files(), ComposeDialect.STACKCTL);
     }
 
     /** Reads a case from a public repository. The files that the corpus lacks are stubs, some in {@code directory}. */
@@ -34,8 +34,8 @@ sealed interface CorpusStack {
         var files = new Stubbed(source, directory);
         var environment = EnvironmentFiles.read(one.names(), List.of(), one.environment(), files)
                 .environment();
-        var loaded = ComposeLoader.load(one.names(), environment, files, Reading.PROJECT);
-        var converted = convert(loaded, files, Reading.PROJECT);
+        var loaded = ComposeLoader.load(one.names(), environment, files, ComposeDialect.PROJECT);
+        var converted = convert(loaded, files, ComposeDialect.PROJECT);
         if (!(converted instanceof Read read)) {
             return converted;
         }
@@ -47,11 +47,12 @@ sealed interface CorpusStack {
                 : new Read(binds.stack().get(), loaded);
     }
 
-    private static CorpusStack convert(ComposeLoader.Loaded loaded, io.stackctl.compose.Files files, Reading reading) {
+    private static CorpusStack convert(
+            ComposeLoader.Loaded loaded, io.stackctl.compose.Files files, ComposeDialect dialect) {
         if (loaded.file().isEmpty()) {
             return new Unreadable(loaded.diagnostics().errors());
         }
-        var converted = StackConverter.convert(NAME, loaded.file().get(), files, reading);
+        var converted = StackConverter.convert(NAME, loaded.file().get(), files, dialect);
         return converted.stack().isEmpty()
                 ? new Unreadable(converted.diagnostics().errors())
                 : new Read(converted.stack().get(), loaded);

@@ -2,9 +2,9 @@ package io.stackctl.corpus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stackctl.compose.ComposeDialect;
 import io.stackctl.compose.ComposeLoader;
 import io.stackctl.compose.Environment;
-import io.stackctl.compose.Reading;
 import io.stackctl.convert.StackConverter;
 import io.stackctl.convert.StackExport;
 import io.stackctl.spec.StackSpec;
@@ -40,7 +40,7 @@ class ExportTest {
             }
             var files = CaseFiles.of(Map.of(FILE, exported.file()));
             var after = stack(List.of(FILE), Environment.of(Map.of()), files);
-            var peer = ComposeLoader.load(List.of(FILE), Environment.of(Map.of()), files, Reading.DOCKER_STACK);
+            var peer = ComposeLoader.load(List.of(FILE), Environment.of(Map.of()), files, ComposeDialect.DOCKER_STACK);
             if (after.isEmpty() || !same(before.get(), after.get())) {
                 failing.add(one.id() + ": " + difference(before.get(), after, files));
             } else if (peer.diagnostics().hasErrors()) {
@@ -57,9 +57,9 @@ class ExportTest {
     }
 
     private static Optional<StackSpec> stack(List<String> names, Environment environment, CaseFiles files) {
-        var loaded = ComposeLoader.load(names, environment, files, Reading.STACKCTL);
+        var loaded = ComposeLoader.load(names, environment, files, ComposeDialect.STACKCTL);
         return loaded.file()
-                .flatMap(file -> StackConverter.convert("stk", file, files, Reading.STACKCTL)
+                .flatMap(file -> StackConverter.convert("stk", file, files, ComposeDialect.STACKCTL)
                         .stack());
     }
 
@@ -78,7 +78,7 @@ class ExportTest {
 
     private static String difference(StackSpec before, Optional<StackSpec> after, CaseFiles files) {
         if (after.isEmpty()) {
-            var loaded = ComposeLoader.load(List.of(FILE), Environment.of(Map.of()), files, Reading.STACKCTL);
+            var loaded = ComposeLoader.load(List.of(FILE), Environment.of(Map.of()), files, ComposeDialect.STACKCTL);
             return "refused: " + loaded.diagnostics().errors().getFirst().message();
         }
         for (var service : before.services()) {

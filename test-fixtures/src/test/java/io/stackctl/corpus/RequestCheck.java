@@ -1,7 +1,7 @@
 package io.stackctl.corpus;
 
+import io.stackctl.compose.ComposeDialect;
 import io.stackctl.compose.ComposeLoader;
-import io.stackctl.compose.Reading;
 import io.stackctl.convert.EngineRequests;
 import io.stackctl.convert.StackConverter;
 import io.stackctl.diagnostic.Diagnostic;
@@ -26,12 +26,12 @@ final class RequestCheck {
     static Verdict check(CorpusCase one) {
         Optional<JsonNode> expected = one.deploy().orElseThrow().requests();
         ComposeLoader.Loaded loaded =
-                ComposeLoader.load(one.names(), one.environment(), one.files(), Reading.DOCKER_STACK);
+                ComposeLoader.load(one.names(), one.environment(), one.files(), ComposeDialect.DOCKER_STACK);
         if (loaded.file().isEmpty()) {
             return refused(expected.isEmpty(), loaded.diagnostics());
         }
         StackConverter.Converted converted =
-                StackConverter.convert(STACK, loaded.file().get(), one.files(), Reading.DOCKER_STACK);
+                StackConverter.convert(STACK, loaded.file().get(), one.files(), ComposeDialect.DOCKER_STACK);
         if (converted.stack().isEmpty()) {
             return refused(expected.isEmpty(), converted.diagnostics());
         }
@@ -43,7 +43,7 @@ final class RequestCheck {
                 "",
                 expected.get(),
                 JsonMapper.shared()
-                        .readTree(EngineRequests.print(converted, loaded.file().get(), Reading.DOCKER_STACK)),
+                        .readTree(EngineRequests.print(converted, loaded.file().get(), ComposeDialect.DOCKER_STACK)),
                 differences);
         return differences.isEmpty()
                 ? new Verdict.Equal()

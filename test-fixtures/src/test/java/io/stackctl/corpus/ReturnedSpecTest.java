@@ -6,9 +6,9 @@ import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.SpecVersion;
+import io.stackctl.compose.ComposeDialect;
 import io.stackctl.compose.ComposeLoader;
 import io.stackctl.compose.Environment;
-import io.stackctl.compose.Reading;
 import io.stackctl.convert.StackConverter;
 import io.stackctl.inspect.DefaultValues;
 import io.stackctl.inspect.KnownObjects;
@@ -142,9 +142,9 @@ class ReturnedSpecTest {
     }
 
     private static List<ServiceSpec> services(List<String> names, Environment environment, CaseFiles files) {
-        return ComposeLoader.load(names, environment, files, Reading.STACKCTL)
+        return ComposeLoader.load(names, environment, files, ComposeDialect.STACKCTL)
                 .file()
-                .flatMap(file -> StackConverter.convert("shop", file, files, Reading.STACKCTL)
+                .flatMap(file -> StackConverter.convert("shop", file, files, ComposeDialect.STACKCTL)
                         .stack())
                 .map(stack -> stack.services())
                 .orElse(List.of());

@@ -83,15 +83,13 @@ final class SpecFacts {
         put(prefix + "image", container.image());
         put(prefix + "container labels", container.labels());
         process(prefix, container);
-        put(prefix + "hostname", container.naming().hostname().orElse(""));
+        put(prefix + "hostname", container.dns().hostname().orElse(""));
         put(
                 prefix + "hosts",
-                container.naming().hosts().stream()
+                container.dns().hosts().stream()
                         .map(host -> host.address() + " " + host.name())
                         .toList());
-        put(
-                prefix + "dns",
-                container.naming().servers() + "" + container.naming().search());
+        put(prefix + "dns", container.dns().servers() + "" + container.dns().search());
         put(
                 prefix + "mounts",
                 container.mounts().stream()

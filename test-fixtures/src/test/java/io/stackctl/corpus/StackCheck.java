@@ -1,7 +1,7 @@
 package io.stackctl.corpus;
 
+import io.stackctl.compose.ComposeDialect;
 import io.stackctl.compose.ComposeLoader;
-import io.stackctl.compose.Reading;
 import io.stackctl.compose.model.ComposeFile;
 import io.stackctl.convert.StackConverter;
 import io.stackctl.diagnostic.Diagnostic;
@@ -24,12 +24,13 @@ final class StackCheck {
     private StackCheck() {}
 
     static Verdict check(CorpusCase one) {
-        ComposeLoader.Loaded loaded = ComposeLoader.load(one.names(), one.environment(), one.files(), Reading.STACKCTL);
+        ComposeLoader.Loaded loaded =
+                ComposeLoader.load(one.names(), one.environment(), one.files(), ComposeDialect.STACKCTL);
         if (loaded.file().isEmpty()) {
             return refused(one, loaded.diagnostics());
         }
         StackConverter.Converted converted =
-                StackConverter.convert(STACK, loaded.file().get(), one.files(), Reading.STACKCTL);
+                StackConverter.convert(STACK, loaded.file().get(), one.files(), ComposeDialect.STACKCTL);
         if (converted.stack().isEmpty()) {
             return refused(one, converted.diagnostics());
         }
@@ -44,7 +45,7 @@ final class StackCheck {
 
     private static List<Diagnostic> errorsOfPeersReading(CorpusCase one) {
         ComposeLoader.Loaded loaded =
-                ComposeLoader.load(one.names(), one.environment(), one.files(), Reading.DOCKER_STACK);
+                ComposeLoader.load(one.names(), one.environment(), one.files(), ComposeDialect.DOCKER_STACK);
         return loaded.diagnostics().errors();
     }
 

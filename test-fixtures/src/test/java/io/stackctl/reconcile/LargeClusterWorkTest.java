@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stackctl.cluster.Applied;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
-import io.stackctl.cluster.Lag;
 import io.stackctl.cluster.Limits;
 import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.NetworkIndex;
@@ -16,6 +15,7 @@ import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.SpecVersion;
 import io.stackctl.cluster.Status;
+import io.stackctl.cluster.SyncLag;
 import io.stackctl.cluster.Transaction;
 import io.stackctl.cluster.Workload;
 import io.stackctl.fixtures.LargeCluster;
@@ -43,21 +43,22 @@ class LargeClusterWorkTest {
 
     @Test
     void aChangedNodeWakesOnlyTheServicesThatHaveTasksOnIt() {
-        var memo = new Memo();
-        assertThat(Reconciler.tick(state, OBSERVED, () -> "id", memo).changes()).isEmpty();
+        var tickCache = new TickCache();
+        assertThat(Reconciler.tick(state, OBSERVED, () -> "id", tickCache).changes())
+                .isEmpty();
         var node = state.nodes().get(LargeCluster.nodeId(6)).orElseThrow();
 
         var drained = state.with(new Change.PutNode(node.with(Node.Availability.DRAIN, Instant.EPOCH)));
 
-        assertThat(memo.workFor(drained, OBSERVED).dirtyServices()).containsExactly(LargeCluster.serviceId(3));
+        assertThat(tickCache.workFor(drained, OBSERVED).dirtyServices()).containsExactly(LargeCluster.serviceId(3));
     }
 
     @Test
     void aChangedVolumeWakesNoServiceWithoutMounts() {
-        var memo = new Memo();
-        Reconciler.tick(state, OBSERVED, () -> "id", memo);
+        var tickCache = new TickCache();
+        Reconciler.tick(state, OBSERVED, () -> "id", tickCache);
 
-        var work = memo.workFor(state.with(new Change.PutVolume(LocalVolume.named("data"))), OBSERVED);
+        var work = tickCache.workFor(state.with(new Change.PutVolume(LocalVolume.named("data"))), OBSERVED);
 
         assertThat(work.dirtyServices()).isEmpty();
         assertThat(work.sweeps()).isTrue();
@@ -65,21 +66,21 @@ class LargeClusterWorkTest {
 
     @Test
     void gatewaysAreCheckedOnlyAfterANodeWasRemoved() {
-        var memo = new Memo();
-        Reconciler.tick(state, OBSERVED, () -> "id", memo);
-        assertThat(memo.workFor(state, OBSERVED).checksGateways()).isFalse();
+        var tickCache = new TickCache();
+        Reconciler.tick(state, OBSERVED, () -> "id", tickCache);
+        assertThat(tickCache.workFor(state, OBSERVED).checksGateways()).isFalse();
 
         var removed = state.with(new Change.RemoveNode(LargeCluster.nodeId(6)));
         var swept = removed.with(
-                Reconciler.tick(removed, OBSERVED, () -> "id", memo).changes());
+                Reconciler.tick(removed, OBSERVED, () -> "id", tickCache).changes());
 
         assertThat(swept.networks()).noneMatch(network -> network.gateways().containsKey(LargeCluster.nodeId(6)));
     }
 
     @Test
     void aBacklogIsExaminedInPartsUntilEveryServiceHasHadItsTurn() {
-        var memo = new Memo(6);
-        Reconciler.tick(state, OBSERVED, () -> "id", memo);
+        var tickCache = new TickCache(6);
+        Reconciler.tick(state, OBSERVED, () -> "id", tickCache);
         var touched = state.with(state.services()
                 .values()
                 .<Change>map(service -> new Change.PutService(service.withAddresses(service.addresses())))
@@ -88,8 +89,8 @@ class LargeClusterWorkTest {
         Optional<Instant> wakeAt = Optional.of(Instant.EPOCH);
 
         while (wakeAt.isPresent() && parts.size() < 20) {
-            var work = memo.workFor(touched, OBSERVED);
-            memo.recordIdle(touched, work, new TickDraft(touched, OBSERVED, () -> "id", work));
+            var work = tickCache.workFor(touched, OBSERVED);
+            tickCache.recordIdle(touched, work, new TickDraft(touched, OBSERVED, () -> "id", work));
             parts.add(work.dirtyServices());
             wakeAt = work.wakeAt();
         }
@@ -130,10 +131,10 @@ class LargeClusterWorkTest {
         var damaged = state.with(new Change.RemoveSpec(new SpecKey(id, SpecVersion.FIRST)));
         var skipping =
                 OBSERVED.skipping(new TreeSet<>(List.of(Workload.of(damaged, id).orElseThrow())));
-        var memo = new Memo(6);
-        Reconciler.tick(damaged, skipping, () -> "id", memo);
+        var tickCache = new TickCache(6);
+        Reconciler.tick(damaged, skipping, () -> "id", tickCache);
 
-        assertThat(memo.workFor(damaged, skipping).dirtyServices()).isEmpty();
+        assertThat(tickCache.workFor(damaged, skipping).dirtyServices()).isEmpty();
     }
 
     private static List<ServiceId> services(int... indexes) {
@@ -216,7 +217,7 @@ class LargeClusterWorkTest {
     private static List<NodeId> behind(List<Change> changes) {
         return changes.stream()
                 .map(change -> ((Change.PutNode) change).node())
-                .filter(node -> Lag.of(node) == Lag.BEHIND)
+                .filter(node -> SyncLag.of(node) == SyncLag.BEHIND)
                 .map(Node::id)
                 .toList();
     }

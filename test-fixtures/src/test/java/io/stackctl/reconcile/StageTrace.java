@@ -21,13 +21,13 @@ public final class StageTrace {
     }
 
     /** Runs a tick that skips what the memo knows to be up to date, as the daemon does. */
-    public static Tick tick(ClusterState state, Observed observed, Ids ids, Memo memo, Listener listener) {
-        var work = memo.workFor(state, observed);
+    public static Tick tick(ClusterState state, Observed observed, Ids ids, TickCache tickCache, Listener listener) {
+        var work = tickCache.workFor(state, observed);
         if (work.isEmpty()) {
             return new Tick(List.of(), work.wakeAt());
         }
         var draft = run(new TickDraft(state, observed, ids, work), listener);
-        memo.recordIdle(state, work, draft);
+        tickCache.recordIdle(state, work, draft);
         return Reconciler.result(work, draft);
     }
 

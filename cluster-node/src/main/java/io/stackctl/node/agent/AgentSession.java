@@ -18,7 +18,7 @@ import io.stackctl.node.limits.AgentLimits;
 import io.stackctl.node.limits.Limits;
 import io.stackctl.node.trust.ClockSkew;
 import io.stackctl.view.AssignedFile.ContentKey;
-import io.stackctl.view.NodePicture;
+import io.stackctl.view.DesiredNodeState;
 import io.stackctl.wire.ConditionReport;
 import io.stackctl.wire.DecodeException;
 import io.stackctl.wire.DesiredNodeStateCodec;
@@ -76,7 +76,7 @@ final class AgentSession {
     private Optional<String> certifiedRoot = Optional.empty();
     private boolean mustAnnounceShutdown;
     private volatile HostShutdown.Handover handover = HostShutdown.Handover.UNCONFIRMED;
-    private Optional<NodePicture> nodeState = Optional.empty();
+    private Optional<DesiredNodeState> nodeState = Optional.empty();
     private Revision sentRevision = Revision.ZERO;
     private Optional<Node.Description> sentDescription = Optional.empty();
     private Optional<ConditionReport> reportedConditions = Optional.empty();
@@ -103,7 +103,7 @@ final class AgentSession {
     /**
      * A desired state that the node has received completely, and the resume point that identifies it to the managers.
      */
-    record ResumableState(ResumePoint point, NodePicture nodeState) {}
+    record ResumableState(ResumePoint point, DesiredNodeState nodeState) {}
 
     private long heartbeatNumber;
     private Optional<Long> lastHeartbeatAt = Optional.empty();

@@ -11,7 +11,7 @@ import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.limits.AgentLimits;
 import io.stackctl.node.limits.Limits;
 import io.stackctl.node.metrics.DurationHistogram;
-import io.stackctl.view.NodePicture;
+import io.stackctl.view.DesiredNodeState;
 import io.stackctl.view.Transit;
 import io.stackctl.wire.retry.Backoff;
 import io.stackctl.wire.retry.Deadline;
@@ -47,7 +47,7 @@ final class DesiredStateApplier implements AutoCloseable {
     private final SyncStatus sync;
     private final Thread thread;
     private volatile Optional<PendingState> latest = Optional.empty();
-    private Optional<NodePicture> savedState = Optional.empty();
+    private Optional<DesiredNodeState> savedState = Optional.empty();
     private Map<TaskKey, Status> savedStatuses = Map.of();
     private Deadline nextSave = Deadline.expired();
     private boolean saveFailed;
@@ -59,7 +59,7 @@ final class DesiredStateApplier implements AutoCloseable {
     private final AtomicBoolean networkMissing = new AtomicBoolean();
 
     /** {@code fromDisk} means that the state was read from disk and no manager has confirmed it yet. */
-    private record PendingState(NodePicture nodeState, boolean fromDisk) {}
+    private record PendingState(DesiredNodeState nodeState, boolean fromDisk) {}
 
     DesiredStateApplier(
             Worker worker, Reporter reporter, DataPlane plane, LocalState disk, Consumer<Revision> onApplied) {
@@ -96,13 +96,13 @@ final class DesiredStateApplier implements AutoCloseable {
         return disk.acceptPrecedence(precedence);
     }
 
-    void apply(NodePicture nodeState) {
+    void apply(DesiredNodeState nodeState) {
         latest = Optional.of(new PendingState(nodeState, false));
         wakeUp.raise();
     }
 
     /** Applies the saved state until a manager is reachable. */
-    void resume(NodePicture saved) {
+    void resume(DesiredNodeState saved) {
         latest = Optional.of(new PendingState(saved, true));
         wakeUp.raise();
     }
@@ -172,7 +172,7 @@ final class DesiredStateApplier implements AutoCloseable {
      * Saves a new desired state immediately. Statuses arrive in bursts, so their writes are batched. Returns false if
      * data remains to be written.
      */
-    private boolean save(NodePicture nodeState) {
+    private boolean save(DesiredNodeState nodeState) {
         var statuses = reporter.statuses();
         boolean stateChanged = !nodeState.equals(savedState.orElse(null));
         if (!stateChanged && statuses.equals(savedStatuses)) {

@@ -8,8 +8,8 @@ import io.stackctl.cluster.TaskKey;
 import io.stackctl.cluster.format.Feature;
 import io.stackctl.node.limits.AgentLimits;
 import io.stackctl.node.store.DurableFiles;
-import io.stackctl.view.NodePicture;
-import io.stackctl.view.PictureDelta;
+import io.stackctl.view.DesiredNodeState;
+import io.stackctl.view.NodeStateDelta;
 import io.stackctl.wire.DecodeException;
 import io.stackctl.wire.DesiredNodeStateCodec;
 import io.stackctl.wire.FieldFormats;
@@ -73,7 +73,7 @@ public final class LocalState {
     }
 
     /** The saved state. */
-    public record SavedState(NodePicture nodeState, SortedMap<TaskKey, Status> statuses) {}
+    public record SavedState(DesiredNodeState nodeState, SortedMap<TaskKey, Status> statuses) {}
 
     /**
      * Reads the state saved by an earlier run of the daemon; empty if there is none.
@@ -107,7 +107,8 @@ public final class LocalState {
     /**
      * Applies the file or one journal entry. Returns the resulting desired state and updates {@code statuses} in place.
      */
-    private NodePicture apply(byte[] bytes, NodeId node, Optional<NodePicture> before, Map<TaskKey, Status> statuses)
+    private DesiredNodeState apply(
+            byte[] bytes, NodeId node, Optional<DesiredNodeState> before, Map<TaskKey, Status> statuses)
             throws IOException, DecodeException {
         var saved = SavedNodeState.parseFrom(bytes);
         if (saved.getFormat() > FORMAT) {
@@ -161,7 +162,7 @@ public final class LocalState {
      * Replaces the saved state. The new state survives a killed daemon. After a power failure, the host may have a
      * consistent state up to 30 seconds older; the managers send the newer changes when the node reconnects.
      */
-    public synchronized void write(NodePicture nodeState, Map<TaskKey, Status> statuses) throws IOException {
+    public synchronized void write(DesiredNodeState nodeState, Map<TaskKey, Status> statuses) throws IOException {
         var next = new SavedState(nodeState, new TreeMap<>(statuses));
         boolean hasRoom =
                 journal.entries() < AgentLimits.MAX_JOURNAL_ENTRIES && journal.bytes() < AgentLimits.MAX_JOURNAL_BYTES;
@@ -202,7 +203,7 @@ public final class LocalState {
      */
     private Optional<SavedNodeState> journalEntry(SavedState before, SavedState after) {
         var nodeState = after.nodeState();
-        var delta = PictureDelta.inDetail(before.nodeState(), nodeState);
+        var delta = NodeStateDelta.inDetail(before.nodeState(), nodeState);
         if (!delta.appliedTo(before.nodeState(), nodeState.revision()).equals(nodeState)) {
             return Optional.empty();
         }

@@ -47,7 +47,7 @@ public final class LockedLeases implements AutoCloseable {
         this.saved = saved;
         this.statuses = new TreeMap<>(saved.statuses());
         saved.nodeState().tasks().forEach((key, task) -> {
-            if (task.spec().pace().lease().isPresent()) {
+            if (task.spec().timings().lease().isPresent()) {
                 tasks.put(key, task);
             }
         });

@@ -43,8 +43,8 @@ import io.stackctl.node.limits.FairLimit;
 import io.stackctl.node.limits.Limits;
 import io.stackctl.spec.Immutable;
 import io.stackctl.view.AssignedFile.ContentKey;
+import io.stackctl.view.DesiredNodeState;
 import io.stackctl.view.NetworkAssignment;
-import io.stackctl.view.NodePicture;
 import io.stackctl.view.TaskAssignment;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -182,7 +182,7 @@ public final class Worker implements AutoCloseable {
      * an expired lease are stopped first. Nothing is created, started or removed until {@link #apply} receives a state
      * from a manager.
      */
-    public void resume(NodePicture nodeState, Map<TaskKey, Status> recorded) {
+    public void resume(DesiredNodeState nodeState, Map<TaskKey, Status> recorded) {
         keeper.stopOverdue(nodeState.tasks().values());
         routingApplied(nodeState);
         synchronized (this) {
@@ -208,7 +208,7 @@ public final class Worker implements AutoCloseable {
         var statuses = context.reporter().statuses();
         return runners.values().stream()
                 .map(running -> running.runner().instructions().assignment())
-                .filter(task -> task.spec().pace().lease().isPresent())
+                .filter(task -> task.spec().timings().lease().isPresent())
                 .filter(task -> Optional.ofNullable(statuses.get(task.key()))
                         .map(status -> !status.phase().terminal())
                         .orElse(true))
@@ -222,7 +222,7 @@ public final class Worker implements AutoCloseable {
      * @param complete whether this is a full state rather than a delta; if so, the node's objects that the state does
      *     not list are removed, unless the state is older than a state already applied
      */
-    public synchronized void apply(NodePicture nodeState, Map<ContentKey, Bytes> received, boolean complete) {
+    public synchronized void apply(DesiredNodeState nodeState, Map<ContentKey, Bytes> received, boolean complete) {
         context.contents().update(nodeState, received);
         boolean first = !sweeper.allowed();
         if (complete && !closed) {
@@ -271,7 +271,7 @@ public final class Worker implements AutoCloseable {
      * the managers wait for them to stop. After a disconnection they are included, because managers do not wait for a
      * node that is down.
      */
-    private Map<TaskKey, TaskAssignment> staleTasks(NodePicture nodeState, boolean wasDisconnected) {
+    private Map<TaskKey, TaskAssignment> staleTasks(DesiredNodeState nodeState, boolean wasDisconnected) {
         var stale = new TreeMap<TaskKey, TaskAssignment>();
         nodeState.tasks().forEach((key, task) -> {
             if (task.desired().compareTo(Desired.SHUTDOWN) >= 0) {
@@ -294,7 +294,7 @@ public final class Worker implements AutoCloseable {
     }
 
     /** Records that this state has been applied to the node's DNS and load balancing. */
-    void routingApplied(NodePicture nodeState) {
+    void routingApplied(DesiredNodeState nodeState) {
         context.routing().update(nodeState);
     }
 
@@ -318,7 +318,7 @@ public final class Worker implements AutoCloseable {
 
     /** {@code unknownTasksAreNew} means that tasks unknown to the worker have never run on this node. */
     private void updateRunners(
-            NodePicture nodeState, Map<TaskKey, Status> recorded, boolean confirmed, boolean unknownTasksAreNew) {
+            DesiredNodeState nodeState, Map<TaskKey, Status> recorded, boolean confirmed, boolean unknownTasksAreNew) {
         if (closed) {
             return;
         }
@@ -339,7 +339,7 @@ public final class Worker implements AutoCloseable {
             }
         }
         hasLeasedTasks = nodeState.tasks().values().stream()
-                .anyMatch(task -> task.spec().pace().lease().isPresent());
+                .anyMatch(task -> task.spec().timings().lease().isPresent());
         keeper.changed();
     }
 

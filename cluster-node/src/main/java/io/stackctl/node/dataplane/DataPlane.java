@@ -6,7 +6,7 @@ import io.stackctl.node.docker.StandaloneAttachment;
 import io.stackctl.node.docker.TaskInterface;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.spec.PortSpec;
-import io.stackctl.view.NodePicture;
+import io.stackctl.view.DesiredNodeState;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -18,10 +18,10 @@ public interface DataPlane {
      *
      * @throws IOException if a resource such as a port is unavailable; everything else is still applied
      */
-    void apply(NodePicture nodeState) throws IOException, InterruptedException;
+    void apply(DesiredNodeState nodeState) throws IOException, InterruptedException;
 
     /** Applies the state saved on disk, until a manager sends the current state. */
-    default void resume(NodePicture saved) throws IOException, InterruptedException {
+    default void resume(DesiredNodeState saved) throws IOException, InterruptedException {
         apply(saved);
     }
 

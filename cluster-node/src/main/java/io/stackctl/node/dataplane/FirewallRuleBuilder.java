@@ -18,8 +18,8 @@ import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.spec.Ipv6Address;
 import io.stackctl.spec.Ipv6Subnet;
+import io.stackctl.view.DesiredNodeState;
 import io.stackctl.view.NetworkAssignment;
-import io.stackctl.view.NodePicture;
 import io.stackctl.view.Transit;
 import io.stackctl.view.Tunnel;
 import java.util.Collection;
@@ -31,11 +31,11 @@ import java.util.TreeSet;
 
 /** Derives the node's firewall rules from the desired node state. */
 final class FirewallRuleBuilder {
-    private final NodePicture nodeState;
+    private final DesiredNodeState nodeState;
     private final StartingRoutes starting;
 
     /** {@code hosts} must be built from {@code nodeState}. */
-    FirewallRuleBuilder(NodePicture nodeState, HostIndex hosts) {
+    FirewallRuleBuilder(DesiredNodeState nodeState, HostIndex hosts) {
         this.nodeState = nodeState;
         this.starting = new StartingRoutes(nodeState, hosts);
     }

@@ -4,8 +4,8 @@ import io.stackctl.cluster.NetworkId;
 import io.stackctl.cluster.Table;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Ipv4Address;
+import io.stackctl.view.DesiredNodeState;
 import io.stackctl.view.DnsHost;
-import io.stackctl.view.NodePicture;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -39,7 +39,7 @@ record HostIndex(SortedMap<NetworkId, ZoneIndex> networks) {
         return networks.getOrDefault(network, ZoneIndex.EMPTY);
     }
 
-    HostIndex next(NodePicture nodeState) {
+    HostIndex next(DesiredNodeState nodeState) {
         var next = new TreeMap<NetworkId, ZoneIndex>();
         nodeState.zones().forEach((network, zone) -> next.put(network, new Update(zone(network)).apply(zone.hosts())));
         return new HostIndex(next);

@@ -5,8 +5,8 @@ import io.stackctl.cluster.Table;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.spec.Ipv6Address;
 import io.stackctl.spec.Ipv6Subnet;
+import io.stackctl.view.DesiredNodeState;
 import io.stackctl.view.NetworkAssignment;
-import io.stackctl.view.NodePicture;
 import io.stackctl.view.Transit;
 import java.util.HashSet;
 import java.util.List;
@@ -18,10 +18,10 @@ import java.util.Set;
  * the target's node has no IPv6 for containers, because connecting to it would time out.
  */
 final class Ipv6Addresses {
-    private final NodePicture nodeState;
+    private final DesiredNodeState nodeState;
     private final Set<String> hosts;
 
-    Ipv6Addresses(NodePicture nodeState) {
+    Ipv6Addresses(DesiredNodeState nodeState) {
         this.nodeState = nodeState;
         this.hosts = nodeState
                 .transit()

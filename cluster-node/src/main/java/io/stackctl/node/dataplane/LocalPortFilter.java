@@ -2,8 +2,8 @@ package io.stackctl.node.dataplane;
 
 import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.TaskKey;
+import io.stackctl.view.DesiredNodeState;
 import io.stackctl.view.Frontend;
-import io.stackctl.view.NodePicture;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -13,16 +13,16 @@ import java.util.stream.Collectors;
  * from an older manager, or saved to disk by an older version, has no tunnels, so only local tasks are reachable.
  */
 final class LocalPortFilter {
-    private final NodePicture nodeState;
+    private final DesiredNodeState nodeState;
     private final Set<ServiceId> services;
 
-    private LocalPortFilter(NodePicture nodeState) {
+    private LocalPortFilter(DesiredNodeState nodeState) {
         this.nodeState = nodeState;
         this.services =
                 nodeState.tasks().keySet().stream().map(TaskKey::service).collect(Collectors.toSet());
     }
 
-    static NodePicture apply(NodePicture nodeState) {
+    static DesiredNodeState apply(DesiredNodeState nodeState) {
         var filter = new LocalPortFilter(nodeState);
         return nodeState.with(
                 nodeState.zones(),

@@ -3,7 +3,7 @@ package io.stackctl.node.dataplane;
 import io.stackctl.node.docker.StandaloneAttachment;
 import io.stackctl.node.docker.TaskInterface;
 import io.stackctl.spec.Ipv4Address;
-import io.stackctl.view.NodePicture;
+import io.stackctl.view.DesiredNodeState;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -20,7 +20,7 @@ final class MacOverrides {
     private final FrameRedirect frames;
     private List<StandaloneAttachment> attachments = List.of();
     private List<TaskInterface> tasks = List.of();
-    private Optional<NodePicture> nodeState = Optional.empty();
+    private Optional<DesiredNodeState> nodeState = Optional.empty();
     private Map<Ipv4Address, String> applied = Map.of();
 
     /** Redirects the frames for each IP address to the given MAC address. */
@@ -45,7 +45,7 @@ final class MacOverrides {
      * Removes the overrides of reassigned IP addresses. A task's address can be reassigned long before the engine is
      * next polled, and the new owner would receive no frames.
      */
-    synchronized void update(NodePicture latest) {
+    synchronized void update(DesiredNodeState latest) {
         nodeState = Optional.of(latest);
         var desired = desiredEntries();
         if (!desired.equals(applied)) {
@@ -69,7 +69,7 @@ final class MacOverrides {
         return macByAddress;
     }
 
-    private static Map<Ipv4Address, String> owners(NodePicture nodeState) {
+    private static Map<Ipv4Address, String> owners(DesiredNodeState nodeState) {
         var owners = new HashMap<Ipv4Address, String>();
         for (var task : nodeState.tasks().values()) {
             task.addresses()

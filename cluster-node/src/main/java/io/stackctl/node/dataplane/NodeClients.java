@@ -10,8 +10,8 @@ import io.stackctl.node.docker.Labels;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.spec.Namespace;
+import io.stackctl.view.DesiredNodeState;
 import io.stackctl.view.NetworkAssignment;
-import io.stackctl.view.NodePicture;
 import io.stackctl.view.TaskAssignment;
 import java.net.InetAddress;
 import java.util.ArrayList;
@@ -44,7 +44,7 @@ record NodeClients(
     /** {@code network} is the network on which the task has the address. */
     record LocalTask(TaskAssignment task, NetworkId network, DnsTable.Client client) {}
 
-    NodeClients next(NodePicture nodeState) {
+    NodeClients next(DesiredNodeState nodeState) {
         // A container's upstream resolvers depend on its networks, so rebuild the whole index when the networks change.
         var previous = networks.equals(nodeState.networks()) ? this : NONE;
         var changed = new HashSet<TaskAddress>();
@@ -90,7 +90,7 @@ record NodeClients(
                 .orElseGet(() -> task.desired().compareTo(other.desired()) < 0);
     }
 
-    private static DnsTable.Client client(NodePicture nodeState, TaskAssignment task) {
+    private static DnsTable.Client client(DesiredNodeState nodeState, TaskAssignment task) {
         var networks = task.addresses().stream()
                 .map(assigned -> assigned.network().value())
                 .toList();
@@ -102,9 +102,9 @@ record NodeClients(
         return Namespace.of(task.spec()).map(stack -> stack.toLowerCase(Locale.ROOT));
     }
 
-    private static DnsTable.ExternalDns upstream(NodePicture nodeState, TaskAssignment task) {
+    private static DnsTable.ExternalDns upstream(DesiredNodeState nodeState, TaskAssignment task) {
         var servers = new ArrayList<InetAddress>();
-        for (var server : task.spec().container().naming().servers()) {
+        for (var server : task.spec().container().dns().servers()) {
             Ipv4Address.parse(server)
                     .filter(_ -> !server.equals(EMBEDDED_RESOLVER))
                     .map(Inet::of)

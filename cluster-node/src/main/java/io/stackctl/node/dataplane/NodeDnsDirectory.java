@@ -10,9 +10,9 @@ import io.stackctl.node.dataplane.tunnel.Inet;
 import io.stackctl.node.docker.Labels;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.spec.Ipv6Address;
+import io.stackctl.view.DesiredNodeState;
 import io.stackctl.view.DnsHost;
 import io.stackctl.view.DnsZone;
-import io.stackctl.view.NodePicture;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Locale;
@@ -31,14 +31,14 @@ final class NodeDnsDirectory implements Directory {
     private static final int MAX_NAME_LENGTH = 253;
     private static final Pattern HOST_NAME = Pattern.compile("[\\p{Alnum}_-]{1,63}(\\.[\\p{Alnum}_-]{1,63})*");
 
-    private final NodePicture nodeState;
+    private final DesiredNodeState nodeState;
     private final Table<Ipv4Address, LocalTask> localTasks;
     private final HostIndex hosts;
     private final Ipv6Addresses ipv6;
     private final Map<String, Boolean> stackScopedByNetwork = new ConcurrentHashMap<>();
 
     /** {@code clients} must be built from the same state. */
-    NodeDnsDirectory(NodePicture nodeState, NodeClients clients) {
+    NodeDnsDirectory(DesiredNodeState nodeState, NodeClients clients) {
         this.nodeState = nodeState;
         this.localTasks = clients.byAddress();
         this.hosts = clients.hosts();

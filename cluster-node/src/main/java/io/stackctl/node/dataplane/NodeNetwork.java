@@ -22,7 +22,7 @@ import io.stackctl.node.docker.TaskInterface;
 import io.stackctl.node.metrics.NodeMetricsSnapshot;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.spec.PortSpec;
-import io.stackctl.view.NodePicture;
+import io.stackctl.view.DesiredNodeState;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -77,7 +77,7 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
     private final UnreachableHosts unreachableHosts;
     private final MacOverrides macOverrides;
     private final Function<NetworkId, Optional<GatewayRank>> gatewayRanks;
-    private Optional<NodePicture> latest = Optional.empty();
+    private Optional<DesiredNodeState> latest = Optional.empty();
     /** Whether {@link #latest} was saved by an earlier run of the daemon. */
     private boolean fromDisk;
 
@@ -154,14 +154,14 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
      *     state to the managers
      */
     @Override
-    public synchronized void apply(NodePicture desired) throws IOException {
+    public synchronized void apply(DesiredNodeState desired) throws IOException {
         fromDisk = false;
         applyAll(desired);
         failIfRulesAreStale();
     }
 
     @Override
-    public synchronized void resume(NodePicture desired) throws IOException {
+    public synchronized void resume(DesiredNodeState desired) throws IOException {
         fromDisk = true;
         applyAll(desired);
         failIfRulesAreStale();
@@ -176,7 +176,7 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
         }
     }
 
-    private void applyAll(NodePicture desired) {
+    private void applyAll(DesiredNodeState desired) {
         var before = latest;
         latest = Optional.of(desired);
         var nodeState = LocalPortFilter.apply(desired);
@@ -228,7 +228,7 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
     }
 
     /** A tunnel failure does not stop the node from applying everything else. */
-    private boolean applyTunnels(NodePicture desired) {
+    private boolean applyTunnels(DesiredNodeState desired) {
         try {
             if (fromDisk) {
                 tunnels.resume(desired);
@@ -247,7 +247,7 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
         }
     }
 
-    private boolean applyFirewall(NodePicture desired, ServedPorts served) {
+    private boolean applyFirewall(DesiredNodeState desired, ServedPorts served) {
         try {
             var forwarding = firewall.forwarding();
             boolean routedByFirewall = firewallRoutesClients();
@@ -316,7 +316,7 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
                 proxy.bufferedBytes());
     }
 
-    private static boolean hasLocalTask(NodePicture nodeState, String service) {
+    private static boolean hasLocalTask(DesiredNodeState nodeState, String service) {
         return nodeState.tasks().values().stream()
                 .anyMatch(task -> task.spec().name().equals(service));
     }
@@ -326,7 +326,7 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
         latest.ifPresent(this::applyAll);
     }
 
-    private boolean listenDns(NodePicture nodeState) {
+    private boolean listenDns(DesiredNodeState nodeState) {
         var gateways = new LinkedHashSet<InetAddress>();
         nodeState.networks().values().forEach(network -> gateways.add(Inet.of(network.gateway())));
         return dns.listenOn(gateways, resolverPort()).isEmpty();

@@ -5,8 +5,8 @@ import io.stackctl.cluster.Table;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.spec.Ipv6Address;
+import io.stackctl.view.DesiredNodeState;
 import io.stackctl.view.NetworkAssignment;
-import io.stackctl.view.NodePicture;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.util.Collection;
@@ -23,14 +23,14 @@ final class RemovedAddresses {
     private RemovedAddresses() {}
 
     /** Returns the addresses of tasks that have ended. */
-    static SortedSet<Ipv4Address> between(NodePicture before, NodePicture after) {
+    static SortedSet<Ipv4Address> between(DesiredNodeState before, DesiredNodeState after) {
         var removed = new TreeSet<Ipv4Address>();
         forEach(before, after, (_, address) -> removed.add(address));
         return Immutable.sorted(removed);
     }
 
     /** Returns the IPv6 addresses of tasks that have ended. */
-    static SortedSet<Ipv6Address> ipv6Between(NodePicture before, NodePicture after) {
+    static SortedSet<Ipv6Address> ipv6Between(DesiredNodeState before, DesiredNodeState after) {
         var removed = new TreeSet<Ipv6Address>();
         forEach(
                 before,
@@ -45,7 +45,7 @@ final class RemovedAddresses {
      * Whether the address has been reassigned to another task. The last four bytes of a task's IPv6 address are its
      * IPv4 address, so this works for both.
      */
-    static boolean isReassigned(NodePicture before, NodePicture after, InetAddress address) {
+    static boolean isReassigned(DesiredNodeState before, DesiredNodeState after, InetAddress address) {
         var bytes = address.getAddress();
         var ipv4 = new Ipv4Address(ByteBuffer.wrap(bytes).getInt(bytes.length - Integer.BYTES));
         return after.endpoints().entrySet().stream().anyMatch(network -> {
@@ -55,7 +55,8 @@ final class RemovedAddresses {
         });
     }
 
-    private static void forEach(NodePicture before, NodePicture after, BiConsumer<NetworkId, Ipv4Address> removed) {
+    private static void forEach(
+            DesiredNodeState before, DesiredNodeState after, BiConsumer<NetworkId, Ipv4Address> removed) {
         before.endpoints().forEach((network, previous) -> {
             if (after.endpoints().containsKey(network)) {
                 previous.forEachChange(
@@ -72,7 +73,7 @@ final class RemovedAddresses {
     }
 
     /** Returns the IPv6 addresses of the tasks on these nodes. */
-    static SortedSet<Ipv6Address> ipv6AddressesOfNodes(NodePicture nodeState, Collection<Ipv4Address> hosts) {
+    static SortedSet<Ipv6Address> ipv6AddressesOfNodes(DesiredNodeState nodeState, Collection<Ipv4Address> hosts) {
         var nodeAddresses = nodeState.transit().orElseThrow().nodes();
         var removed = new TreeSet<Ipv6Address>();
         nodeState
@@ -91,7 +92,7 @@ final class RemovedAddresses {
     }
 
     /** Returns the given transit addresses of nodes, together with the addresses of the tasks on those nodes. */
-    static SortedSet<Ipv4Address> addressesOfNodes(NodePicture nodeState, Collection<Ipv4Address> hosts) {
+    static SortedSet<Ipv4Address> addressesOfNodes(DesiredNodeState nodeState, Collection<Ipv4Address> hosts) {
         var removed = new TreeSet<>(hosts);
         var nodes = nodeState.transit().orElseThrow().nodes();
         for (var nodeAddress : hosts) {

@@ -16,7 +16,7 @@ import io.stackctl.node.docker.GatewayRank;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.spec.Ipv6Address;
 import io.stackctl.spec.PortSpec;
-import io.stackctl.view.NodePicture;
+import io.stackctl.view.DesiredNodeState;
 import io.stackctl.view.TaskAssignment;
 import java.net.Inet4Address;
 import java.net.InetAddress;
@@ -34,11 +34,11 @@ import java.util.stream.Stream;
 
 /** The published ports that this node serves, each with its tasks as they are reached from this node. */
 final class ServedPorts {
-    private final NodePicture nodeState;
+    private final DesiredNodeState nodeState;
     private final Function<NetworkId, Optional<GatewayRank>> gatewayRanks;
 
     /** {@code nodeState} must have been reduced by {@link LocalPortFilter}. */
-    ServedPorts(NodePicture nodeState) {
+    ServedPorts(DesiredNodeState nodeState) {
         this(nodeState, _ -> Optional.empty());
     }
 
@@ -46,7 +46,7 @@ final class ServedPorts {
      * {@code gatewayRanks} determines which network provides a container's default route. It describes the networks as they
      * exist in the engine, where they may have a different name or lack IPv6.
      */
-    ServedPorts(NodePicture nodeState, Function<NetworkId, Optional<GatewayRank>> gatewayRanks) {
+    ServedPorts(DesiredNodeState nodeState, Function<NetworkId, Optional<GatewayRank>> gatewayRanks) {
         this.gatewayRanks = gatewayRanks;
         this.nodeState = nodeState;
     }
@@ -251,7 +251,7 @@ final class ServedPorts {
     /**
      * Returns the addresses that this node and the other nodes use to forward routing mesh connections to each other.
      */
-    static Transit transit(NodePicture nodeState, boolean hasFirewall) {
+    static Transit transit(DesiredNodeState nodeState, boolean hasFirewall) {
         return nodeState
                 .transit()
                 .map(transit -> new Transit(

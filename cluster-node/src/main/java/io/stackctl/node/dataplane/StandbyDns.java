@@ -4,7 +4,7 @@ import io.stackctl.node.dataplane.dns.DnsLimits;
 import io.stackctl.node.dataplane.dns.DnsServer;
 import io.stackctl.node.dataplane.tunnel.HostProgram;
 import io.stackctl.node.dataplane.tunnel.Inet;
-import io.stackctl.view.NodePicture;
+import io.stackctl.view.DesiredNodeState;
 import io.stackctl.wire.retry.Deadline;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -78,7 +78,7 @@ public final class StandbyDns implements AutoCloseable {
     }
 
     /** Serves the names of this state. Call it at least every few seconds to renew the diversion of queries. */
-    public void serve(NodePicture state) throws IOException {
+    public void serve(DesiredNodeState state) throws IOException {
         server.use(new NodeDnsDirectory(state, NodeClients.NONE.next(state)));
         var gateways = new HashSet<InetAddress>();
         LocalPortFilter.apply(state).networks().values().forEach(network -> gateways.add(Inet.of(network.gateway())));

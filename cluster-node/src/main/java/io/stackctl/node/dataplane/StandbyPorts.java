@@ -6,7 +6,7 @@ import io.stackctl.node.dataplane.rules.ClientPath;
 import io.stackctl.node.dataplane.rules.Forwarding;
 import io.stackctl.node.dataplane.rules.StandbyRules;
 import io.stackctl.node.dataplane.rules.StandbyRules.BoundPort;
-import io.stackctl.view.NodePicture;
+import io.stackctl.view.DesiredNodeState;
 import io.stackctl.wire.retry.Deadline;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -39,7 +39,7 @@ public final class StandbyPorts implements AutoCloseable {
     }
 
     /** Serves the ports of this state. Call it at least every few seconds. A failure is only logged, so that DNS continues. */
-    public void serve(NodePicture state) {
+    public void serve(DesiredNodeState state) {
         var served = new ServedPorts(LocalPortFilter.apply(state));
         var frontends = served.frontends();
         if (applied.equals(Optional.of(frontends)) && !nextRenewal.hasExpired()) {

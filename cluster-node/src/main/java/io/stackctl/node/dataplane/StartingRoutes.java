@@ -6,18 +6,18 @@ import io.stackctl.cluster.TaskAddress;
 import io.stackctl.node.dataplane.rules.StartingTasks;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.spec.Ipv6Address;
+import io.stackctl.view.DesiredNodeState;
 import io.stackctl.view.DnsHost;
-import io.stackctl.view.NodePicture;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 
 /** Routes the virtual IP of a service without a healthy task to its starting tasks, for local tasks of the same stack. */
 final class StartingRoutes {
-    private final NodePicture nodeState;
+    private final DesiredNodeState nodeState;
     private final HostIndex hosts;
 
-    StartingRoutes(NodePicture nodeState, HostIndex hosts) {
+    StartingRoutes(DesiredNodeState nodeState, HostIndex hosts) {
         this.nodeState = nodeState;
         this.hosts = hosts;
     }

@@ -5,7 +5,7 @@ import io.stackctl.node.probe.ProbeLimits;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.spec.Ipv6Address;
-import io.stackctl.view.NodePicture;
+import io.stackctl.view.DesiredNodeState;
 import io.stackctl.view.Transit;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -30,7 +30,7 @@ final class UnreachableHosts {
     private final Predicate<Ipv4Address> responds;
     private final Consumer<SortedSet<Ipv4Address>> onUnreachable;
     private final Consumer<SortedSet<Ipv6Address>> onUnreachableIpv6;
-    private Optional<NodePicture> pending = Optional.empty();
+    private Optional<DesiredNodeState> pending = Optional.empty();
     private boolean probing;
     /** Hosts already reported. Accessed only by the probing thread. */
     private final TreeSet<Ipv4Address> reported = new TreeSet<>();
@@ -58,13 +58,13 @@ final class UnreachableHosts {
      * Probes in the background, because probing can be slow. A host that still responds is probed again on the next
      * call.
      */
-    void probeSoon(NodePicture nodeState) {
+    void probeSoon(DesiredNodeState nodeState) {
         if (enqueue(nodeState)) {
             Thread.ofVirtual().name("unreachable-hosts").start(this::run);
         }
     }
 
-    private synchronized boolean enqueue(NodePicture nodeState) {
+    private synchronized boolean enqueue(DesiredNodeState nodeState) {
         pending = Optional.of(nodeState);
         boolean shouldStart = !probing;
         probing = true;
@@ -76,7 +76,7 @@ final class UnreachableHosts {
         return !probing;
     }
 
-    private synchronized Optional<NodePicture> take() {
+    private synchronized Optional<DesiredNodeState> take() {
         var taken = pending;
         pending = Optional.empty();
         probing = taken.isPresent();

@@ -68,8 +68,8 @@ import io.stackctl.node.volume.agent.VolumeReceiver;
 import io.stackctl.node.wiring.AgentWiring;
 import io.stackctl.node.wiring.ControlPlane;
 import io.stackctl.spec.Immutable;
+import io.stackctl.view.DesiredNodeState;
 import io.stackctl.view.NetworkAssignment;
-import io.stackctl.view.NodePicture;
 import io.stackctl.wire.proto.DaemonStatusReply;
 import io.stackctl.wire.proto.InitClusterReply;
 import io.stackctl.wire.proto.RecoverClusterReply;
@@ -467,8 +467,8 @@ public final class Membership implements AutoCloseable {
         closeSharedResources();
     }
 
-    private static NodePicture emptyState(NodeId node) {
-        return new NodePicture(
+    private static DesiredNodeState emptyState(NodeId node) {
+        return new DesiredNodeState(
                 new Revision(Long.MAX_VALUE),
                 node,
                 Immutable.emptyMap(),

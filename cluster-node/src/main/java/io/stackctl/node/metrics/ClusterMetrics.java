@@ -57,7 +57,7 @@ final class ClusterMetrics {
             serving.put(
                     labels,
                     tasks.stream()
-                            .filter(task -> task.alive() && task.serving() instanceof Serving.In)
+                            .filter(task -> task.alive() && task.serving() instanceof Serving.InRotation)
                             .count());
             rollout(service.progress()).ifPresent(rolloutState -> rollouts.put(labels.add("state", rolloutState), 1L));
         });

@@ -73,7 +73,7 @@ final class LargeClusterTuning implements Runnable {
         }
         return state.specs()
                 .values()
-                .flatMap(spec -> spec.pace().lease().stream())
+                .flatMap(spec -> spec.timings().lease().stream())
                 .map(lease -> lease.time().dividedBy(LEASE_DIVISOR))
                 .reduce(RaftLimits.ELECTION_TIMEOUT.multipliedBy(factor), BinaryOperator.minBy(Duration::compareTo));
     }

@@ -69,8 +69,8 @@ import io.stackctl.node.trust.TrustException;
 import io.stackctl.node.volume.manager.VolumeDiscovery;
 import io.stackctl.node.volume.manager.VolumeNodes;
 import io.stackctl.node.volume.manager.VolumeService;
-import io.stackctl.reconcile.Memo;
 import io.stackctl.reconcile.Reconciler;
+import io.stackctl.reconcile.TickCache;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -213,9 +213,9 @@ public final class ControlPlane implements AutoCloseable {
     }
 
     private static TickSource reconciler() {
-        var memo = new Memo(Limits.TASKS_PER_TICK);
+        var tickCache = new TickCache(Limits.TASKS_PER_TICK);
         var cron = new CronEvaluator();
-        return (state, observed, ids) -> Reconciler.tick(state, observed.with(cron), ids, memo);
+        return (state, observed, ids) -> Reconciler.tick(state, observed.with(cron), ids, tickCache);
     }
 
     public UnlockKeyRollout unlockKeys() {

@@ -24,8 +24,8 @@ import io.stackctl.spec.PortSpec;
 import io.stackctl.view.AssignedFile.ContentKey;
 import io.stackctl.view.AssignedFile.Kind;
 import io.stackctl.view.Comparisons;
-import io.stackctl.view.NodePicture;
-import io.stackctl.view.PictureDelta;
+import io.stackctl.view.DesiredNodeState;
+import io.stackctl.view.NodeStateDelta;
 import io.stackctl.wire.DesiredNodeStateCodec;
 import io.stackctl.wire.proto.AgentMessage;
 import io.stackctl.wire.proto.ContentKindMessage;
@@ -85,7 +85,7 @@ class AgentTest {
                 new AgentWiring(DirectTransfers.none()));
     }
 
-    private void serve(NodePicture nodeState) throws IOException {
+    private void serve(DesiredNodeState nodeState) throws IOException {
         if (!planeWorks) {
             refused.incrementAndGet();
             throw new IOException("port 80 is taken");
@@ -136,7 +136,7 @@ class AgentTest {
         bench.openPorts = Optional.of(new OpenPorts(Set.of(80), Set.of()));
         var port = new PortSpec(
                 80, Optional.of(80), PortSpec.Protocol.TCP, PortSpec.PublishMode.INGRESS, Optional.empty());
-        NodePicture desired = nodeState(1).with(task("t1").port(port)).build();
+        DesiredNodeState desired = nodeState(1).with(task("t1").port(port)).build();
         bench.follow(nodeState(1).with(task("t1").port(port)));
         var onDemand = new ListeningPorts(List.of(80), List.of(), List.of(), List.of(80), List.of(), List.of(), false);
         Status saved = bench.await("t1", Phase.RUNNING).withPorts(onDemand);
@@ -185,7 +185,7 @@ class AgentTest {
         manager.endSession();
         assertThat(hello(2).getResumePoint()).isEqualTo(point);
         var second = nodeState(2).with(task("t1")).with(task("t2")).build();
-        manager.send(DesiredNodeStateCodec.toMessage(PictureDelta.between(first, second, Comparisons.UNCACHED))
+        manager.send(DesiredNodeStateCodec.toMessage(NodeStateDelta.between(first, second, Comparisons.UNCACHED))
                 .setRevision(2)
                 .setResumed(true));
 
@@ -201,7 +201,7 @@ class AgentTest {
     void resumedAssignmentsAreRefusedByAnAgentThatOfferedNoPoint() throws IOException {
         agent.start();
         hello(1);
-        var delta = PictureDelta.between(
+        var delta = NodeStateDelta.between(
                 nodeState(1).build(), nodeState(2).with(task("t1")).build(), Comparisons.UNCACHED);
 
         manager.send(DesiredNodeStateCodec.toMessage(delta).setRevision(2).setResumed(true));

@@ -6,8 +6,8 @@ import io.stackctl.node.agent.link.ManagerLink.LinkBroken;
 import io.stackctl.node.agent.link.ManagerLink.LogSink;
 import io.stackctl.node.agent.link.ManagerLink.Session;
 import io.stackctl.view.Comparisons;
-import io.stackctl.view.NodePicture;
-import io.stackctl.view.PictureDelta;
+import io.stackctl.view.DesiredNodeState;
+import io.stackctl.view.NodeStateDelta;
 import io.stackctl.wire.DesiredNodeStateCodec;
 import io.stackctl.wire.proto.AgentMessage;
 import io.stackctl.wire.proto.Assignments;
@@ -52,17 +52,17 @@ final class FakeManager implements ManagerLink {
         cluster = other;
     }
 
-    void send(NodePicture nodeState) {
+    void send(DesiredNodeState nodeState) {
         send(DesiredNodeStateCodec.toMessage(nodeState));
     }
 
     /** {@code precedence} is that of the cluster state that the desired state comes from. */
-    void send(NodePicture nodeState, long precedence) {
+    void send(DesiredNodeState nodeState, long precedence) {
         send(DesiredNodeStateCodec.toMessage(nodeState).setPrecedence(precedence));
     }
 
-    void send(NodePicture before, NodePicture after) {
-        send(DesiredNodeStateCodec.toMessage(PictureDelta.between(before, after, Comparisons.UNCACHED))
+    void send(DesiredNodeState before, DesiredNodeState after) {
+        send(DesiredNodeStateCodec.toMessage(NodeStateDelta.between(before, after, Comparisons.UNCACHED))
                 .setRevision(after.revision().value()));
     }
 

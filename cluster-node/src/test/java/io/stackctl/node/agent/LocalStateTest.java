@@ -15,8 +15,8 @@ import io.stackctl.cluster.reason.ListeningPorts;
 import io.stackctl.cluster.reason.TaskActivity;
 import io.stackctl.fixtures.LargeCluster;
 import io.stackctl.node.limits.AgentLimits;
-import io.stackctl.view.NodePicture;
-import io.stackctl.view.Pictures;
+import io.stackctl.view.DesiredNodeState;
+import io.stackctl.view.DesiredNodeStates;
 import io.stackctl.view.ViewGuard;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class LocalStateTest {
     private static final NodeId NODE = LargeCluster.nodeId(0);
-    private static final Serving IN = new Serving.In(new Revision(1));
+    private static final Serving IN = new Serving.InRotation(new Revision(1));
     private static final LargeCluster SMALL = new LargeCluster(3, 1, 4, 2, 2);
 
     private final Path file;
@@ -47,8 +47,8 @@ class LocalStateTest {
 
     /** Returns the node's initial state, followed by its state after each task replacement. */
     private static List<LocalState.SavedState> history(LargeCluster cluster, int changes) {
-        var nodeStates = Pictures.of(cluster.state());
-        var all = new ArrayList<>(List.of(kept(nodeStates.picture(NODE))));
+        var nodeStates = DesiredNodeStates.of(cluster.state());
+        var all = new ArrayList<>(List.of(kept(nodeStates.desiredState(NODE))));
         for (int number = 0; number < changes; number++) {
             int service = number % cluster.services();
             int attempt = number / cluster.services();
@@ -58,12 +58,12 @@ class LocalStateTest {
             var state = nodeStates.state();
             nodeStates = nodeStates.next(
                     state.with(change).restoredAs(state.revision().next(), Instant.EPOCH), change, ViewGuard.NONE);
-            all.add(kept(nodeStates.picture(NODE)));
+            all.add(kept(nodeStates.desiredState(NODE)));
         }
         return all;
     }
 
-    private static LocalState.SavedState kept(NodePicture nodeState) {
+    private static LocalState.SavedState kept(DesiredNodeState nodeState) {
         var statuses = new TreeMap<TaskKey, Status>();
         nodeState
                 .tasks()
@@ -93,7 +93,7 @@ class LocalStateTest {
 
     @Test
     void aRestartedDaemonFindsThePortsAndHealthResultsOfItsTasks() throws IOException {
-        NodePicture nodeState = history(SMALL, 0).getFirst().nodeState();
+        DesiredNodeState nodeState = history(SMALL, 0).getFirst().nodeState();
         TaskKey key = nodeState.tasks().keySet().iterator().next();
         for (int port : List.of(80, 81)) {
             var ports =
@@ -219,7 +219,7 @@ class LocalStateTest {
     void thePoorerNodeStateOfAnOlderManagerIsKeptAsItIs() throws IOException {
         var rich = history(SMALL, 0).getFirst();
         var nodeState = rich.nodeState();
-        var poor = kept(new NodePicture(
+        var poor = kept(new DesiredNodeState(
                 nodeState.revision().next(), NODE, nodeState.tasks(), new TreeMap<>(), new TreeMap<>(), List.of()));
 
         write(List.of(rich, poor));

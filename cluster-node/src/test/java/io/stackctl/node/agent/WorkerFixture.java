@@ -36,7 +36,7 @@ import io.stackctl.node.docker.mount.SecretFiles;
 import io.stackctl.node.limits.AgentLimits;
 import io.stackctl.node.limits.FairLimit;
 import io.stackctl.view.AssignedFile.ContentKey;
-import io.stackctl.view.NodePicture;
+import io.stackctl.view.DesiredNodeState;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -175,7 +175,7 @@ public final class WorkerFixture implements AutoCloseable {
         follow(nodeState.build(), Map.of());
     }
 
-    public void follow(NodePicture nodeState, Map<ContentKey, Bytes> contents) {
+    public void follow(DesiredNodeState nodeState, Map<ContentKey, Bytes> contents) {
         worker.apply(nodeState, contents, true);
     }
 

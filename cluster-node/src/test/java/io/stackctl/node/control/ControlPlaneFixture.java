@@ -51,8 +51,8 @@ import io.stackctl.node.store.LogFormat;
 import io.stackctl.node.trust.Authority;
 import io.stackctl.node.volume.manager.VolumeDiscovery;
 import io.stackctl.plan.Consent;
-import io.stackctl.reconcile.Memo;
 import io.stackctl.reconcile.Reconciler;
+import io.stackctl.reconcile.TickCache;
 import io.stackctl.spec.Subnet;
 import io.stackctl.wire.proto.ControlGrpc;
 import io.stackctl.wire.proto.ManagerMessage;
@@ -108,8 +108,8 @@ public final class ControlPlaneFixture implements AutoCloseable {
                 InstantSource.system(),
                 System::nanoTime,
                 () -> {
-                    var memo = new Memo(Limits.TASKS_PER_TICK);
-                    TickSource real = (state, observed, fresh) -> Reconciler.tick(state, observed, fresh, memo);
+                    var tickCache = new TickCache(Limits.TASKS_PER_TICK);
+                    TickSource real = (state, observed, fresh) -> Reconciler.tick(state, observed, fresh, tickCache);
                     return planted.map(bugs -> bugs.apply(real)).orElse(real);
                 },
                 fatal::complete);

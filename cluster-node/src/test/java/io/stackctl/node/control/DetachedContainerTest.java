@@ -3,12 +3,12 @@ package io.stackctl.node.control;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.stackctl.cluster.Answered;
 import io.stackctl.cluster.AttachedContainer;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Network;
 import io.stackctl.cluster.RequestId;
+import io.stackctl.cluster.RequestResult;
 import io.stackctl.fixtures.SpecBuilder;
 import io.stackctl.node.control.loop.Request;
 import io.stackctl.node.control.request.Lookup;
@@ -59,7 +59,7 @@ final class DetachedContainerTest {
         }
 
         @Override
-        public Boolean replyToRetry(Answered result) {
+        public Boolean replyToRetry(RequestResult result) {
             return true;
         }
     }

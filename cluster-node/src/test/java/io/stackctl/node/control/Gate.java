@@ -2,9 +2,9 @@ package io.stackctl.node.control;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stackctl.cluster.Answered;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.RequestId;
+import io.stackctl.cluster.RequestResult;
 import io.stackctl.node.control.loop.ControlLoop;
 import io.stackctl.node.control.loop.Outcome;
 import io.stackctl.node.control.loop.Request;
@@ -58,7 +58,7 @@ public final class Gate implements Request<String>, AutoCloseable {
     }
 
     @Override
-    public String replyToRetry(Answered responded) {
+    public String replyToRetry(RequestResult responded) {
         return "";
     }
 

@@ -3,12 +3,12 @@ package io.stackctl.node.control;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.stackctl.cluster.Answered;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Quarantine;
 import io.stackctl.cluster.RequestId;
+import io.stackctl.cluster.RequestResult;
 import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.SpecVersion;
 import io.stackctl.cluster.Stack;
@@ -223,7 +223,7 @@ final class QuarantineTest {
                     }
 
                     @Override
-                    public String replyToRetry(Answered responded) {
+                    public String replyToRetry(RequestResult responded) {
                         return "";
                     }
                 })
@@ -254,7 +254,7 @@ final class QuarantineTest {
         var web = SpecBuilder.service(stack + "_web")
                 .image(image)
                 .replicas(2)
-                .pace(Duration.ZERO, Duration.ofMinutes(1))
+                .timings(Duration.ZERO, Duration.ofMinutes(1))
                 .update(new Rollout(
                         0, Duration.ZERO, Duration.ZERO, 0, Rollout.OnFailure.PAUSE, Rollout.Order.STOP_FIRST))
                 .rollback(new Rollout(

@@ -17,7 +17,7 @@ import io.stackctl.node.docker.RegistryLogin;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.spec.Restart;
 import io.stackctl.spec.StackSpec;
-import io.stackctl.view.Pictures;
+import io.stackctl.view.DesiredNodeStates;
 import io.stackctl.wire.Pairs;
 import io.stackctl.wire.SpecCodec;
 import io.stackctl.wire.proto.ControlGrpc;
@@ -130,11 +130,11 @@ class RegistryCredentialDeliveryTest {
     void onlyNodesWithATaskOfTheServiceGetItsLogin() {
         deploy(APP, Optional.of(login));
         var task = running(APP);
-        var nodeStates = Pictures.of(cluster.state());
+        var nodeStates = DesiredNodeStates.of(cluster.state());
         assertThat(AssignedLogins.of(
-                        cluster.state(), nodeStates.picture(task.node().orElseThrow())))
+                        cluster.state(), nodeStates.desiredState(task.node().orElseThrow())))
                 .containsOnlyKeys(task.key().service());
-        assertThat(AssignedLogins.of(cluster.state(), nodeStates.picture(new NodeId("another"))))
+        assertThat(AssignedLogins.of(cluster.state(), nodeStates.desiredState(new NodeId("another"))))
                 .isEmpty();
     }
 

@@ -11,8 +11,8 @@ import io.stackctl.node.dataplane.rules.EngineSubnet;
 import io.stackctl.node.dataplane.rules.Forwarding;
 import io.stackctl.node.dataplane.tunnel.Inet;
 import io.stackctl.spec.Immutable;
-import io.stackctl.view.NodePicture;
-import io.stackctl.view.Pictures;
+import io.stackctl.view.DesiredNodeState;
+import io.stackctl.view.DesiredNodeStates;
 import io.stackctl.view.ViewGuard;
 import java.time.Instant;
 import java.util.List;
@@ -25,24 +25,24 @@ import org.junit.jupiter.api.Test;
  */
 class ChangeCostTest {
     private static final int TASKS = 10;
-    private static final Serving IN = new Serving.In(new Revision(1));
+    private static final Serving IN = new Serving.InRotation(new Revision(1));
 
     private static long cost(int nodes, int services) {
         var cluster = new LargeCluster(nodes, 1, services, TASKS, TASKS);
-        var nodeStates = Pictures.of(cluster.state());
-        var before = nodeStates.picture(LargeCluster.nodeId(0));
+        var nodeStates = DesiredNodeStates.of(cluster.state());
+        var before = nodeStates.desiredState(LargeCluster.nodeId(0));
         List<Change> changes = List.of(
                 new Change.PutTask(cluster.task(services - 1, 3, 1, IN)),
                 new Change.RemoveTask(cluster.task(services - 1, 3, 0, IN).key()));
         var state = nodeStates.state();
         var after = nodeStates
                 .next(state.with(changes).restoredAs(state.revision().next(), Instant.EPOCH), changes, ViewGuard.NONE)
-                .picture(LargeCluster.nodeId(0));
+                .desiredState(LargeCluster.nodeId(0));
         var clients = NodeClients.NONE.next(before);
         return AllocatedBytes.of(() -> follow(after, clients));
     }
 
-    private static void follow(NodePicture nodeState, NodeClients clients) {
+    private static void follow(DesiredNodeState nodeState, NodeClients clients) {
         assertThat(new NodeDnsDirectory(nodeState, clients.next(nodeState)).client(Inet.of(LargeCluster.underlay(0))))
                 .isEmpty();
         var served = new ServedPorts(LocalPortFilter.apply(nodeState)).rules(Set.of(), true, Forwarding.ALL);

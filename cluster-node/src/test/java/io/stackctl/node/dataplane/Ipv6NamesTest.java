@@ -13,9 +13,9 @@ import io.stackctl.spec.Ipv4Address;
 import io.stackctl.spec.Ipv6Subnet;
 import io.stackctl.spec.NetworkSpec;
 import io.stackctl.spec.Subnet;
+import io.stackctl.view.DesiredNodeState;
 import io.stackctl.view.DnsZone;
 import io.stackctl.view.NetworkAssignment;
-import io.stackctl.view.NodePicture;
 import io.stackctl.view.Transit;
 import io.stackctl.view.TransitNodes;
 import java.net.Inet6Address;
@@ -94,7 +94,7 @@ class Ipv6NamesTest {
                 .with(address("10.1.0.101"), addresses("10.1.0.3"))
                 .with(address("10.1.0.102"), List.of());
         var own = task("here").on("shop", "10.1.0.1").build();
-        var nodeState = new NodePicture(
+        var nodeState = new DesiredNodeState(
                 new Revision(1),
                 new NodeId("node-1"),
                 Immutable.sorted(Map.of(own.key(), own)),

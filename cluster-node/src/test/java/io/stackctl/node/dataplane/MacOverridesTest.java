@@ -7,7 +7,7 @@ import io.stackctl.fixtures.AssignmentBuilder;
 import io.stackctl.fixtures.NodeStateBuilder;
 import io.stackctl.node.docker.TaskInterface;
 import io.stackctl.spec.Ipv4Address;
-import io.stackctl.view.NodePicture;
+import io.stackctl.view.DesiredNodeState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +21,7 @@ class MacOverridesTest {
     private final List<Map<Ipv4Address, String>> reported = new ArrayList<>();
     private final MacOverrides hardware = new MacOverrides(reported::add);
 
-    private static NodePicture with(String task) {
+    private static DesiredNodeState with(String task) {
         return NodeStateBuilder.nodeState(new NodeId("node-1"), 1)
                 .with(AssignmentBuilder.task(task).on("shop", "10.1.0.2"))
                 .build();

@@ -16,8 +16,8 @@ import io.stackctl.node.dataplane.ingress.PublishedPort;
 import io.stackctl.node.dataplane.rules.Firewall;
 import io.stackctl.node.dataplane.tunnel.Tunnels;
 import io.stackctl.node.io.EventLoops;
+import io.stackctl.view.DesiredNodeState;
 import io.stackctl.view.Frontend;
-import io.stackctl.view.NodePicture;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -57,7 +57,7 @@ final class NodeNetworkTest {
         return NodeStateBuilder.nodeState(new NodeId("node-1"), 1);
     }
 
-    private static NodePicture publishedAs(String service, int port) {
+    private static DesiredNodeState publishedAs(String service, int port) {
         var state = nodeState().with(HERE).serving(port, HERE).build();
         var frontend = state.frontends().getFirst();
         return state.with(

@@ -9,7 +9,7 @@ import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.Table;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Ipv4Address;
-import io.stackctl.view.NodePicture;
+import io.stackctl.view.DesiredNodeState;
 import io.stackctl.view.Transit;
 import io.stackctl.view.TransitNodes;
 import java.net.InetAddress;
@@ -29,13 +29,13 @@ class RemovedAddressesTest {
     }
 
     /** {@code tasks} maps each task address to the address of its node. */
-    static NodePicture nodeState(Map<String, String> tasks, String... down) {
+    static DesiredNodeState nodeState(Map<String, String> tasks, String... down) {
         var endpoints = Table.<Ipv4Address, String>empty();
         for (var task : new TreeMap<>(tasks).entrySet()) {
             endpoints = endpoints.with(address(task.getKey()), task.getValue());
         }
         var nodes = new TreeMap<>(Map.of(address("198.19.0.1"), HERE, address("198.19.0.2"), THERE));
-        return new NodePicture(
+        return new DesiredNodeState(
                 new Revision(1),
                 new NodeId("node-1"),
                 Immutable.emptyMap(),

@@ -12,8 +12,8 @@ import io.stackctl.node.dataplane.rules.Target;
 import io.stackctl.node.docker.GatewayRank;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.spec.PortSpec;
+import io.stackctl.view.DesiredNodeState;
 import io.stackctl.view.Frontend;
-import io.stackctl.view.NodePicture;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -25,11 +25,11 @@ class ServedPortsTest {
         return NodeStateBuilder.nodeState(new NodeId("node-1"), 1);
     }
 
-    private static PortRules rules(NodePicture nodeState, boolean held, boolean direct) {
+    private static PortRules rules(DesiredNodeState nodeState, boolean held, boolean direct) {
         return rules(nodeState, held, direct, Forwarding.ALL);
     }
 
-    private static PortRules rules(NodePicture nodeState, boolean held, boolean direct, Forwarding forwarding) {
+    private static PortRules rules(DesiredNodeState nodeState, boolean held, boolean direct, Forwarding forwarding) {
         var ports = new ServedPorts(nodeState);
         var all = Set.<PublishedPort>copyOf(
                 ports.frontends().stream().map(frontend -> frontend.port()).toList());
@@ -159,7 +159,7 @@ class ServedPortsTest {
         assertThat(held(silent, Optional.of(Duration.ofDays(1)))).contains(PortSpec.MAX_PARK_TIMEOUT);
     }
 
-    private static Optional<Duration> held(NodePicture nodeState, Optional<Duration> park) {
+    private static Optional<Duration> held(DesiredNodeState nodeState, Optional<Duration> park) {
         var port = nodeState.frontends().getFirst();
         var reported = new Frontend(
                 port.port(),

@@ -3,8 +3,8 @@ package io.stackctl.node.dataplane;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.Attempts;
-import io.stackctl.cluster.Birth;
 import io.stackctl.cluster.Change;
+import io.stackctl.cluster.CreationOrder;
 import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.NetworkId;
 import io.stackctl.cluster.Node;
@@ -26,13 +26,13 @@ import io.stackctl.fixtures.LargeCluster;
 import io.stackctl.fixtures.SpecBuilder;
 import io.stackctl.node.dataplane.rules.StartingTasks;
 import io.stackctl.node.dataplane.tunnel.Inet;
+import io.stackctl.spec.ContainerDns;
 import io.stackctl.spec.ContainerSpec;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Ipv4Address;
-import io.stackctl.spec.Naming;
 import io.stackctl.spec.ServiceSpec;
-import io.stackctl.view.NodePicture;
-import io.stackctl.view.Pictures;
+import io.stackctl.view.DesiredNodeState;
+import io.stackctl.view.DesiredNodeStates;
 import io.stackctl.view.ViewGuard;
 import java.time.Instant;
 import java.util.List;
@@ -45,8 +45,8 @@ final class SharedNetwork {
     static final NetworkId NETWORK = LargeCluster.networkId(0);
     static final String NAME = "stack0";
 
-    private Pictures nodeStates = Pictures.of(new LargeCluster(2, 1, 0, 0, 0).state());
-    private NodePicture nodeState = nodeStates.picture(LargeCluster.nodeId(0));
+    private DesiredNodeStates nodeStates = DesiredNodeStates.of(new LargeCluster(2, 1, 0, 0, 0).state());
+    private DesiredNodeState nodeState = nodeStates.desiredState(LargeCluster.nodeId(0));
     private NodeClients clients = NodeClients.NONE;
     private int tasks;
 
@@ -58,7 +58,7 @@ final class SharedNetwork {
                 .on(NAME, parts.getLast())
                 .build();
         var old = spec.container();
-        var naming = new Naming(
+        var dns = new ContainerDns(
                 Optional.of(hostname).filter(text -> !text.isEmpty()),
                 Optional.empty(),
                 List.of(),
@@ -68,7 +68,7 @@ final class SharedNetwork {
         return spec.withContainer(new ContainerSpec(
                 old.image(),
                 old.command(),
-                naming,
+                dns,
                 old.labels(),
                 old.mounts(),
                 old.secrets(),
@@ -87,7 +87,7 @@ final class SharedNetwork {
 
     static Task healthy(Task task) {
         return task.reporting(task.status().moved(Phase.RUNNING, Instant.EPOCH, ""))
-                .serving(new Serving.In(new Revision(1)));
+                .serving(new Serving.InRotation(new Revision(1)));
     }
 
     /** Creates the service with a virtual IP. */
@@ -139,7 +139,7 @@ final class SharedNetwork {
                 Desired.RUNNING,
                 status,
                 Serving.PENDING,
-                new Birth(new Revision(1), tasks),
+                new CreationOrder(new Revision(1), tasks),
                 Instant.EPOCH,
                 Optional.empty(),
                 Instant.EPOCH,
@@ -157,10 +157,10 @@ final class SharedNetwork {
     void commit(Change... changes) {
         var state = nodeStates.state().with(List.of(changes));
         nodeStates = nodeStates.next(state, List.of(changes), ViewGuard.NONE);
-        nodeState = nodeStates.picture(LargeCluster.nodeId(0));
+        nodeState = nodeStates.desiredState(LargeCluster.nodeId(0));
         assertThat(nodeState)
                 .as("updated incrementally")
-                .isEqualTo(Pictures.of(state).picture(LargeCluster.nodeId(0)));
+                .isEqualTo(DesiredNodeStates.of(state).desiredState(LargeCluster.nodeId(0)));
         clients = clients.next(nodeState);
     }
 

@@ -103,7 +103,7 @@ class StartingPeersTest {
                 spec.networks(),
                 List.of(port),
                 spec.endpointMode(),
-                spec.pace(),
+                spec.timings(),
                 spec.dependencies(),
                 0);
         var updated = db.moved(db.version().next(), Progress.SETTLED, Instant.EPOCH);

@@ -12,7 +12,7 @@ import io.stackctl.cluster.StoredSecret;
 import io.stackctl.fixtures.Await;
 import io.stackctl.node.agent.LocalState;
 import io.stackctl.node.store.transport.PeerChannels;
-import io.stackctl.view.Pictures;
+import io.stackctl.view.DesiredNodeStates;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -134,7 +134,7 @@ class ReleasedDataTest {
     /** The log and the agent's file have separate codecs, which must convert old data alike. */
     private static void assertAgentKeepsItsTasks(Path data, NodeId node, ClusterState state) throws IOException {
         var saved = new LocalState(data.resolve("agent/assignment")).read(node).orElseThrow();
-        var assigned = Pictures.of(state).picture(node).tasks();
+        var assigned = DesiredNodeStates.of(state).desiredState(node).tasks();
 
         assertThat(assigned).isNotEmpty();
         assertThat(saved.nodeState().tasks()).containsOnlyKeys(assigned.keySet());

@@ -160,9 +160,9 @@ class ReleasedTasksTest {
         ClusterState state = stored;
         for (int second = 0; second < WATCHED.toSeconds(); second++) {
             Instant now = stored.at().plusSeconds(second);
-            var nodes = new TreeMap<NodeId, Observed.NodeSight>();
+            var nodes = new TreeMap<NodeId, Observed.NodeObservation>();
             for (var node : state.nodes()) {
-                nodes.put(node.id(), new Observed.NodeSight(true, state.revision(), now));
+                nodes.put(node.id(), new Observed.NodeObservation(true, state.revision(), now));
             }
             var observed = new Observed(now, stored.at(), nodes).with(new CronEvaluator());
             var changes = Reconciler.tick(state, observed, new RandomIds()).changes();

@@ -52,7 +52,7 @@ final class Writes {
                 AT)));
         if (number > KEPT) {
             changes.add(new Change.RemoveConfig(config(number - KEPT)));
-            changes.add(new Change.RemoveAnswers(new Revision(number - KEPT)));
+            changes.add(new Change.RemoveRequestResults(new Revision(number - KEPT)));
         }
         return new Transaction(state.revision(), AT, "write " + number, List.of(request(number)), changes, List.of());
     }

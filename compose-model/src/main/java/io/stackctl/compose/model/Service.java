@@ -36,7 +36,7 @@ public record Service(
         Deploy deploy,
         Optional<Located<String>> restart,
         List<Dependency> dependsOn,
-        Pace pace,
+        Timings timings,
         List<String> preDeploy,
         Optional<Schedule> schedule,
         Optional<Build> build,
@@ -50,7 +50,7 @@ public record Service(
      * @param progressDeadline the value of {@code x-progress-deadline}
      * @param lease the value of {@code x-lease}
      */
-    public record Pace(
+    public record Timings(
             Optional<Located<String>> drain,
             Optional<Located<String>> progressDeadline,
             Optional<Located<String>> lease) {}

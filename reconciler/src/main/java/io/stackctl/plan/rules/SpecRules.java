@@ -49,7 +49,7 @@ public final class SpecRules {
                     List.of("x-schedule"), "a scheduled service must be a job", "use the mode replicated-job"));
         }
         // StandbyConflicts reports the lease of a standby, which has another remedy.
-        if (spec.pace().lease().isPresent() && startsFirst(spec) && !StandbyPolicy.isDeclaredIn(spec.labels())) {
+        if (spec.timings().lease().isPresent() && startsFirst(spec) && !StandbyPolicy.isDeclaredIn(spec.labels())) {
             problems.add(new SpecProblem(
                     List.of("x-lease"),
                     "the service has a lease (x-lease), so its order must be stop-first: start-first would run two tasks of a slot at the same time",

@@ -66,10 +66,7 @@ public final class TemplateRules {
     private static List<Field> fields(ServiceSpec spec) {
         var fields = new ArrayList<Field>();
         var container = spec.container();
-        container
-                .naming()
-                .hostname()
-                .ifPresent(text -> fields.add(new Field(List.of("hostname"), "the hostname", text)));
+        container.dns().hostname().ifPresent(text -> fields.add(new Field(List.of("hostname"), "the hostname", text)));
         for (var variable : container.command().environment()) {
             int separator = variable.indexOf('=');
             var name = separator < 0 ? variable : variable.substring(0, separator);

@@ -62,7 +62,7 @@ public final class SpecLimits {
                     "extra_hosts",
                     "extra hosts",
                     LARGE,
-                    spec -> spec.container().naming().hosts().size()),
+                    spec -> spec.container().dns().hosts().size()),
             new Limit<>(
                     "volumes",
                     "mounts",
@@ -175,7 +175,7 @@ public final class SpecLimits {
     private static int options(ServiceSpec spec) {
         var container = spec.container();
         var privileges = container.privileges();
-        var naming = container.naming();
+        var dns = container.dns();
         return privileges.capabilitiesAdded().size()
                 + privileges.capabilitiesDropped().size()
                 + privileges.sysctls().size()
@@ -190,9 +190,9 @@ public final class SpecLimits {
                                 + request.options().size())
                         .sum()
                 + container.command().groups().size()
-                + naming.servers().size()
-                + naming.search().size()
-                + naming.options().size()
+                + dns.servers().size()
+                + dns.search().size()
+                + dns.options().size()
                 + container.logDriver().map(driver -> driver.options().size()).orElse(0)
                 + spec.resources().reservation().generic().size()
                 + spec.placement().platforms().size();

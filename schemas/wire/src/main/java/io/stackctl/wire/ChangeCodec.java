@@ -1,11 +1,11 @@
 package io.stackctl.wire;
 
-import io.stackctl.cluster.Answered;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ConfigId;
 import io.stackctl.cluster.NetworkId;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.RequestId;
+import io.stackctl.cluster.RequestResult;
 import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.SecretId;
 import io.stackctl.cluster.ServiceId;
@@ -88,7 +88,7 @@ public final class ChangeCodec {
             case Change.RemoveBackupRepository(var name) -> message.setRemoveBackupRepository(name);
             case Change.PutBackupStatus(var status) -> message.setPutBackupStatus(BackupCodec.toMessage(status));
             case Change.RemoveBackupStatus(var key) -> message.setRemoveBackupStatus(key);
-            case Change.RemoveAnswers(var through) -> message.setRemoveRequestResults(through.value());
+            case Change.RemoveRequestResults(var through) -> message.setRemoveRequestResults(through.value());
             case Change.NoteUse(var task, var use, var user) ->
                 message.setNoteUse(NoteUseMessage.newBuilder()
                         .setTask(KeyCodec.toMessage(task))
@@ -141,7 +141,8 @@ public final class ChangeCodec {
             case REMOVE_BACKUP_REPOSITORY -> new Change.RemoveBackupRepository(message.getRemoveBackupRepository());
             case PUT_BACKUP_STATUS -> new Change.PutBackupStatus(BackupCodec.read(message.getPutBackupStatus()));
             case REMOVE_BACKUP_STATUS -> new Change.RemoveBackupStatus(message.getRemoveBackupStatus());
-            case REMOVE_REQUEST_RESULTS -> new Change.RemoveAnswers(new Revision(message.getRemoveRequestResults()));
+            case REMOVE_REQUEST_RESULTS ->
+                new Change.RemoveRequestResults(new Revision(message.getRemoveRequestResults()));
             case NOTE_USE ->
                 new Change.NoteUse(
                         KeyCodec.read(message.getNoteUse().getTask()),
@@ -165,14 +166,14 @@ public final class ChangeCodec {
                 : new Change.RemoveSpec(key);
     }
 
-    private static RequestResultMessage requestResult(Answered result) {
+    private static RequestResultMessage requestResult(RequestResult result) {
         return RequestResultMessage.newBuilder()
                 .setRevision(result.revision().value())
                 .setAt(Scalars.toMessage(result.at()))
                 .build();
     }
 
-    private static Answered requestResult(RequestResultMessage message) throws DecodeException {
-        return new Answered(new Revision(message.getRevision()), Scalars.fromMessage(message.getAt()));
+    private static RequestResult requestResult(RequestResultMessage message) throws DecodeException {
+        return new RequestResult(new Revision(message.getRevision()), Scalars.fromMessage(message.getAt()));
     }
 }

@@ -2,12 +2,12 @@ package io.stackctl.wire;
 
 import io.stackctl.option.TmpfsLabels;
 import io.stackctl.spec.Command;
+import io.stackctl.spec.ContainerDns;
 import io.stackctl.spec.ContainerSpec;
 import io.stackctl.spec.ContainerSpec.PullPolicy;
 import io.stackctl.spec.Healthcheck;
 import io.stackctl.spec.Hooks;
 import io.stackctl.spec.LogDriver;
-import io.stackctl.spec.Naming;
 import io.stackctl.spec.NodeAccess;
 import io.stackctl.spec.Privileges;
 import io.stackctl.wire.proto.CommandMessage;
@@ -28,7 +28,7 @@ final class ContainerCodec {
         var message = ContainerSpecMessage.newBuilder()
                 .setImage(spec.image())
                 .setCommand(command(spec.command()))
-                .setNaming(naming(spec.naming()))
+                .setNaming(dns(spec.dns()))
                 .addAllLabels(Pairs.toMessages(TmpfsLabels.allLabels(spec)))
                 .setStopGrace(Scalars.toMessage(spec.stopGrace()))
                 .setPrivileges(privileges(spec.privileges()))
@@ -53,7 +53,7 @@ final class ContainerCodec {
         return TmpfsLabels.decode(new ContainerSpec(
                 message.getImage(),
                 command(message.getCommand()),
-                naming(message.getNaming()),
+                dns(message.getNaming()),
                 Pairs.fromMessages(message.getLabelsList()),
                 Decoding.each(message.getMountsList(), MountCodec::read),
                 Decoding.each(message.getSecretsList(), FileCodec::read),
@@ -119,24 +119,24 @@ final class ContainerCodec {
                 message.hasHooks() ? HooksCodec.read(message.getHooks()) : Hooks.NONE);
     }
 
-    private static NamingMessage naming(Naming naming) {
+    private static NamingMessage dns(ContainerDns dns) {
         var message = NamingMessage.newBuilder()
-                .addAllServers(naming.servers())
-                .addAllSearch(naming.search())
-                .addAllOptions(naming.options());
-        naming.hosts()
+                .addAllServers(dns.servers())
+                .addAllSearch(dns.search())
+                .addAllOptions(dns.options());
+        dns.hosts()
                 .forEach(host -> message.addHosts(
                         HostMessage.newBuilder().setName(host.name()).setAddress(host.address())));
-        naming.hostname().ifPresent(message::setHostname);
-        naming.domain().ifPresent(message::setDomain);
+        dns.hostname().ifPresent(message::setHostname);
+        dns.domain().ifPresent(message::setDomain);
         return message.build();
     }
 
-    private static Naming naming(NamingMessage message) throws DecodeException {
-        return new Naming(
+    private static ContainerDns dns(NamingMessage message) throws DecodeException {
+        return new ContainerDns(
                 Decoding.when(message.hasHostname(), message.getHostname()),
                 Decoding.when(message.hasDomain(), message.getDomain()),
-                Decoding.each(message.getHostsList(), host -> new Naming.Host(host.getName(), host.getAddress())),
+                Decoding.each(message.getHostsList(), host -> new ContainerDns.Host(host.getName(), host.getAddress())),
                 message.getServersList(),
                 message.getSearchList(),
                 message.getOptionsList());

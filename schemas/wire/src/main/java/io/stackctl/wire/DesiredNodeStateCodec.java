@@ -12,9 +12,9 @@ import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.Subnet;
 import io.stackctl.view.AssignedFile;
 import io.stackctl.view.Comparisons;
+import io.stackctl.view.DesiredNodeState;
 import io.stackctl.view.NetworkAssignment;
-import io.stackctl.view.NodePicture;
-import io.stackctl.view.PictureDelta;
+import io.stackctl.view.NodeStateDelta;
 import io.stackctl.view.TaskAssignment;
 import io.stackctl.view.Transit;
 import io.stackctl.view.Tunnel;
@@ -44,21 +44,21 @@ public final class DesiredNodeStateCodec {
     private DesiredNodeStateCodec() {}
 
     /** Encodes a complete desired node state. The receiver discards everything that is not in it. */
-    public static Assignments.Builder toMessage(NodePicture nodeState) {
+    public static Assignments.Builder toMessage(DesiredNodeState nodeState) {
         return toMessage(nodeState, Comparisons.UNCACHED);
     }
 
     /** {@code comparisons} is shared by all callers that send the same networks and ports to other nodes. */
-    public static Assignments.Builder toMessage(NodePicture nodeState, Comparisons comparisons) {
-        var empty = new NodePicture(
+    public static Assignments.Builder toMessage(DesiredNodeState nodeState, Comparisons comparisons) {
+        var empty = new DesiredNodeState(
                 Revision.ZERO, nodeState.node(), new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), List.of());
-        return toMessage(PictureDelta.between(empty, nodeState, comparisons), Optional.empty(), comparisons)
+        return toMessage(NodeStateDelta.between(empty, nodeState, comparisons), Optional.empty(), comparisons)
                 .setComplete(true)
                 .setRevision(nodeState.revision().value());
     }
 
     /** Encodes the changes since the previously sent state. */
-    public static Assignments.Builder toMessage(PictureDelta delta) {
+    public static Assignments.Builder toMessage(NodeStateDelta delta) {
         return toMessage(delta, Optional.empty(), Comparisons.UNCACHED);
     }
 
@@ -67,7 +67,7 @@ public final class DesiredNodeStateCodec {
      * instead of the complete list of nodes.
      */
     public static Assignments.Builder toMessage(
-            PictureDelta delta, Optional<Transit> knownTransit, Comparisons comparisons) {
+            NodeStateDelta delta, Optional<Transit> knownTransit, Comparisons comparisons) {
         var message = Assignments.newBuilder();
         delta.tasks().values().forEach(task -> message.addTasks(task(task, comparisons)));
         delta.removedTasks().forEach(key -> message.addRemovedTasks(text(key)));
@@ -87,17 +87,17 @@ public final class DesiredNodeStateCodec {
     /**
      * Applies a message to the previous state and returns the result. A complete message replaces the previous state.
      */
-    public static NodePicture fromMessage(Assignments message, NodeId node, Optional<NodePicture> before)
+    public static DesiredNodeState fromMessage(Assignments message, NodeId node, Optional<DesiredNodeState> before)
             throws DecodeException {
         return Decoding.decode(message, checked -> {
-            var base = checked.getComplete() ? Optional.<NodePicture>empty() : before;
-            var from = base.orElse(
-                    new NodePicture(Revision.ZERO, node, new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), List.of()));
+            var base = checked.getComplete() ? Optional.<DesiredNodeState>empty() : before;
+            var from = base.orElse(new DesiredNodeState(
+                    Revision.ZERO, node, new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), List.of()));
             return delta(checked, from.transit()).appliedTo(from, new Revision(checked.getRevision()));
         });
     }
 
-    private static PictureDelta delta(Assignments message, Optional<Transit> knownTransit) throws DecodeException {
+    private static NodeStateDelta delta(Assignments message, Optional<Transit> knownTransit) throws DecodeException {
         var tasks = new TreeMap<TaskKey, TaskAssignment>();
         for (var task : message.getTasksList()) {
             var assignment = task(task);
@@ -111,7 +111,7 @@ public final class DesiredNodeStateCodec {
         for (var network : message.getNetworksList()) {
             networks.put(new NetworkId(network.getId()), network(network));
         }
-        return new PictureDelta(
+        return new NodeStateDelta(
                 tasks,
                 removedTasks,
                 networks,

@@ -3,7 +3,7 @@ package io.stackctl.wire;
 import io.stackctl.cluster.NetworkId;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.view.Comparisons;
-import io.stackctl.view.PictureDelta;
+import io.stackctl.view.NodeStateDelta;
 import io.stackctl.wire.proto.Assignments;
 import io.stackctl.wire.proto.EndpointsMessage;
 import java.util.List;
@@ -24,7 +24,7 @@ final class EndpointCodec {
 
     private EndpointCodec() {}
 
-    static void add(Assignments.Builder message, PictureDelta delta, Comparisons cache) {
+    static void add(Assignments.Builder message, NodeStateDelta delta, Comparisons cache) {
         delta.endpoints()
                 .forEach((network, addresses) -> message.addAllEndpoints(ADDED.encode(network, addresses, cache)));
         delta.removedEndpoints()

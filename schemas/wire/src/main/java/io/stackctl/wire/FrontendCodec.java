@@ -8,7 +8,7 @@ import io.stackctl.spec.PortSpec;
 import io.stackctl.view.Comparisons;
 import io.stackctl.view.Frontend;
 import io.stackctl.view.FrontendDelta;
-import io.stackctl.view.PictureDelta;
+import io.stackctl.view.NodeStateDelta;
 import io.stackctl.wire.proto.Assignments;
 import io.stackctl.wire.proto.BackendMessage;
 import io.stackctl.wire.proto.FrontendChangeMessage;
@@ -30,7 +30,7 @@ final class FrontendCodec {
 
     private FrontendCodec() {}
 
-    static void add(Assignments.Builder message, PictureDelta delta, Comparisons cache) {
+    static void add(Assignments.Builder message, NodeStateDelta delta, Comparisons cache) {
         message.setFrontendsChanged(delta.frontends().isPresent());
         delta.frontends()
                 .orElse(delta.ports().put())

@@ -1,6 +1,6 @@
 package io.stackctl.wire;
 
-import io.stackctl.cluster.Birth;
+import io.stackctl.cluster.CreationOrder;
 import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.SpecKey;
@@ -37,14 +37,14 @@ final class KeyCodec {
         return new TaskKey(new ServiceId(message.getService()), new TaskId(message.getTask()));
     }
 
-    static BirthMessage toMessage(Birth birth) {
+    static BirthMessage toMessage(CreationOrder creationOrder) {
         return BirthMessage.newBuilder()
-                .setRevision(birth.revision().value())
-                .setOrdinal(birth.ordinal())
+                .setRevision(creationOrder.revision().value())
+                .setOrdinal(creationOrder.ordinal())
                 .build();
     }
 
-    static Birth read(BirthMessage message) {
-        return new Birth(new Revision(message.getRevision()), message.getOrdinal());
+    static CreationOrder read(BirthMessage message) {
+        return new CreationOrder(new Revision(message.getRevision()), message.getOrdinal());
     }
 }

@@ -162,7 +162,7 @@ public final class PlanCodec {
             case PlanStep.Keep(var _, var reason) ->
                 switch (reason) {
                     case UNCHANGED -> PlanActionMessage.PLAN_ACTION_UNCHANGED;
-                    case LEFT_FILE -> PlanActionMessage.PLAN_ACTION_KEEP;
+                    case NOT_IN_FILES -> PlanActionMessage.PLAN_ACTION_KEEP;
                 };
         };
     }
@@ -184,7 +184,7 @@ public final class PlanCodec {
                                 message.getAfterVersion(),
                                 message.getUsedByList(),
                                 Decoding.each(message.getChangesList(), PlanCodec::read));
-            case PLAN_ACTION_KEEP -> new PlanStep.Keep(subject, PlanStep.Keep.Reason.LEFT_FILE);
+            case PLAN_ACTION_KEEP -> new PlanStep.Keep(subject, PlanStep.Keep.Reason.NOT_IN_FILES);
             case PLAN_ACTION_UNCHANGED -> new PlanStep.Keep(subject, PlanStep.Keep.Reason.UNCHANGED);
             case PLAN_ACTION_REMOVE -> new PlanStep.Remove(subject, message.getTasks(), PlanStep.Remove.Reason.PRUNED);
             case PLAN_ACTION_UNSPECIFIED, UNRECOGNIZED ->

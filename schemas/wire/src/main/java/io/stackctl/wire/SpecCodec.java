@@ -3,12 +3,12 @@ package io.stackctl.wire;
 import io.stackctl.spec.EndpointMode;
 import io.stackctl.spec.Lease;
 import io.stackctl.spec.Mode;
-import io.stackctl.spec.Pace;
 import io.stackctl.spec.Schedule;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.ServiceSpec.Dependencies;
 import io.stackctl.spec.StackSpec;
 import io.stackctl.spec.SubmittedForm;
+import io.stackctl.spec.TaskTimings;
 import io.stackctl.wire.proto.DependenciesMessage;
 import io.stackctl.wire.proto.DependencyConditionMessage;
 import io.stackctl.wire.proto.DependencyMessage;
@@ -86,7 +86,7 @@ public final class SpecCodec {
                 .setRollback(RolloutCodec.toMessage(spec.rollback()))
                 .setPlacement(PlacementCodec.toMessage(spec.placement()))
                 .setEndpointMode(ENDPOINT_MODE.toMessage(spec.endpointMode()))
-                .setPace(pace(spec.pace()))
+                .setPace(timings(spec.timings()))
                 .setForceUpdate(spec.forceUpdate())
                 .addAllPreDeploy(spec.preDeploy())
                 .addAllSubmitted(Pairs.toMessages(spec.submitted().differences()));
@@ -117,7 +117,7 @@ public final class SpecCodec {
                 Decoding.each(message.getNetworksList(), NetworkSpecCodec::read),
                 Decoding.each(message.getPortsList(), PortCodec::read),
                 ENDPOINT_MODE.fromMessage(message.getEndpointMode()),
-                pace(message.getPace()),
+                timings(message.getPace()),
                 Decoding.when(message.hasDependencies(), message.getDependencies(), SpecCodec::dependencies),
                 message.getForceUpdate(),
                 message.getPreDeployList(),
@@ -173,16 +173,16 @@ public final class SpecCodec {
         };
     }
 
-    private static PaceMessage pace(Pace pace) {
+    private static PaceMessage timings(TaskTimings timings) {
         var message = PaceMessage.newBuilder()
-                .setDrain(Scalars.toMessage(pace.drain()))
-                .setProgressDeadline(Scalars.toMessage(pace.progressDeadline()));
-        pace.lease().ifPresent(lease -> message.setLease(Scalars.toMessage(lease.time())));
+                .setDrain(Scalars.toMessage(timings.drain()))
+                .setProgressDeadline(Scalars.toMessage(timings.progressDeadline()));
+        timings.lease().ifPresent(lease -> message.setLease(Scalars.toMessage(lease.time())));
         return message.build();
     }
 
-    private static Pace pace(PaceMessage message) throws DecodeException {
-        return new Pace(
+    private static TaskTimings timings(PaceMessage message) throws DecodeException {
+        return new TaskTimings(
                 Scalars.fromMessage(message.getDrain()),
                 Scalars.fromMessage(message.getProgressDeadline()),
                 Decoding.when(message.hasLease(), message.getLease(), lease -> new Lease(Scalars.fromMessage(lease))));

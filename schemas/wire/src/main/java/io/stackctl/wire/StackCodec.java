@@ -216,14 +216,14 @@ public final class StackCodec {
                 facts.getNotes());
     }
 
-    private static StackRestMessage toMessage(StackRevision.Rest rest) {
+    private static StackRestMessage toMessage(StackRevision.PendingDeploy rest) {
         var message = StackRestMessage.newBuilder().addAllLeftSchedules(rest.leftSchedules());
         rest.canary().ifPresent(canary -> message.setCanary(canary.amount()).setCanaryPercent(canary.percent()));
         return message.build();
     }
 
-    private static StackRevision.Rest rest(StackRestMessage message) {
-        return new StackRevision.Rest(
+    private static StackRevision.PendingDeploy rest(StackRestMessage message) {
+        return new StackRevision.PendingDeploy(
                 message.getCanary() == 0
                         ? Optional.empty()
                         : Optional.of(new CanarySize(message.getCanary(), message.getCanaryPercent())),

@@ -104,7 +104,7 @@ public final class TaskCodec {
             case Serving.Pending(var since) ->
                 message.setPending(ServingPendingMessage.newBuilder().setEntering(since.value()))
                         .build();
-            case Serving.In(var since) ->
+            case Serving.InRotation(var since) ->
                 message.setIn(ServingInMessage.newBuilder().setSince(since.value()))
                         .build();
             case Serving.Leaving(var since, var deadline, var end) ->
@@ -118,7 +118,7 @@ public final class TaskCodec {
                                 .setUntil(Scalars.toMessage(until))
                                 .setEnd(DESIRED.toMessage(end)))
                         .build();
-            case Serving.Out() ->
+            case Serving.OutOfRotation() ->
                 message.setOut(ServingOutMessage.getDefaultInstance()).build();
         };
     }
@@ -127,7 +127,7 @@ public final class TaskCodec {
         return switch (message.getServingCase()) {
             case PENDING ->
                 new Serving.Pending(new Revision(message.getPending().getEntering()));
-            case IN -> new Serving.In(new Revision(message.getIn().getSince()));
+            case IN -> new Serving.InRotation(new Revision(message.getIn().getSince()));
             case LEAVING ->
                 new Serving.Leaving(
                         new Revision(message.getLeaving().getSince()),

@@ -8,7 +8,7 @@ import io.stackctl.view.AddressChange;
 import io.stackctl.view.Comparisons;
 import io.stackctl.view.DnsHost;
 import io.stackctl.view.DnsZone;
-import io.stackctl.view.PictureDelta;
+import io.stackctl.view.NodeStateDelta;
 import io.stackctl.view.ZoneDelta;
 import io.stackctl.wire.proto.Assignments;
 import io.stackctl.wire.proto.NameChangeMessage;
@@ -28,7 +28,7 @@ final class ZoneCodec {
 
     private ZoneCodec() {}
 
-    static void add(Assignments.Builder message, PictureDelta delta, Comparisons cache) {
+    static void add(Assignments.Builder message, NodeStateDelta delta, Comparisons cache) {
         delta.zones().forEach((id, zone) -> message.addZones(ZONE.encode(id, zone, cache)));
         delta.names().forEach((id, change) -> message.addZoneChanges(CHANGE.encode(id, change, cache)));
     }

@@ -7,8 +7,8 @@ import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.Serving;
 import io.stackctl.fixtures.LargeCluster;
-import io.stackctl.view.PictureDelta;
-import io.stackctl.view.Pictures;
+import io.stackctl.view.DesiredNodeStates;
+import io.stackctl.view.NodeStateDelta;
 import io.stackctl.view.ViewGuard;
 import java.time.Instant;
 import java.util.List;
@@ -21,10 +21,10 @@ class ChangedTaskSizeTest {
     private static final int MOST = 1024;
 
     private static final Instant NOW = Instant.EPOCH;
-    private static final Serving IN = new Serving.In(new Revision(1));
+    private static final Serving IN = new Serving.InRotation(new Revision(1));
     private static final LargeCluster CLUSTER = new LargeCluster(NODES, 1, 1, TASKS, 1);
 
-    private Pictures nodeStates = Pictures.of(CLUSTER.state());
+    private DesiredNodeStates nodeStates = DesiredNodeStates.of(CLUSTER.state());
 
     @Test
     void eachStepOfATaskIsReportedBriefly() {
@@ -49,7 +49,7 @@ class ChangedTaskSizeTest {
         return state.nodes()
                 .keys()
                 .mapToInt(node -> DesiredNodeStateCodec.toMessage(
-                                PictureDelta.inDetail(before.picture(node), nodeStates.picture(node)))
+                                NodeStateDelta.inDetail(before.desiredState(node), nodeStates.desiredState(node)))
                         .build()
                         .getSerializedSize())
                 .max()

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import com.google.protobuf.Message;
-import io.stackctl.cluster.Birth;
+import io.stackctl.cluster.CreationOrder;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.StackRevision;
@@ -73,7 +73,11 @@ class LegacyReasonsTest {
         assertThat(cause.failedTask().isPresent()).isEqualTo(sentence.contains(DUE_TO));
         for (Progress progress : List.of(
                 new Progress.Rolling(
-                        Progress.Direction.BACK, Instant.EPOCH, records.next(Birth.class), Optional.of(cause), 1),
+                        Progress.Direction.BACK,
+                        Instant.EPOCH,
+                        records.next(CreationOrder.class),
+                        Optional.of(cause),
+                        1),
                 new Progress.Paused(Progress.Direction.FORWARD, cause, Instant.EPOCH),
                 new Progress.RolledBack(cause, Instant.EPOCH))) {
             Service service = records.next(Service.class).with(progress);

@@ -1,6 +1,6 @@
 package io.stackctl.cli.compose;
 
-import io.stackctl.compose.Reading;
+import io.stackctl.compose.ComposeDialect;
 import picocli.CommandLine.Option;
 
 /** The {@code --compat} option, which reads compose files exactly as Docker does. */
@@ -11,7 +11,7 @@ final class CompatOption {
                     "Read the files exactly as docker stack does, without stackctl's additional checks and features")
     private boolean compat;
 
-    Reading reading() {
-        return compat ? Reading.DOCKER_STACK : Reading.STACKCTL;
+    ComposeDialect dialect() {
+        return compat ? ComposeDialect.DOCKER_STACK : ComposeDialect.STACKCTL;
     }
 }

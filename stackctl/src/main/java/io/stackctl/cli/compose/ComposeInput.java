@@ -4,12 +4,12 @@ import io.stackctl.cli.binds.DeployedBinds;
 import io.stackctl.cli.binds.ProjectBinds;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
+import io.stackctl.compose.ComposeDialect;
 import io.stackctl.compose.ComposeLoader;
 import io.stackctl.compose.Environment;
 import io.stackctl.compose.EnvironmentFiles;
 import io.stackctl.compose.InputTrace;
 import io.stackctl.compose.ProjectFiles;
-import io.stackctl.compose.Reading;
 import io.stackctl.compose.model.ComposeFile;
 import io.stackctl.compose.model.Located;
 import io.stackctl.convert.StackConverter;
@@ -55,24 +55,24 @@ final class ComposeInput {
     private final List<String> envFilePaths;
     private final boolean foundOverride;
     private final LocalFiles files;
-    private final Reading reading;
+    private final ComposeDialect dialect;
     private final List<Diagnostic> notes = new ArrayList<>();
     private final List<String> bindNotes = new ArrayList<>();
     private Optional<InputTrace> trace = Optional.empty();
 
-    ComposeInput(CommandContext context, ComposeFileOption option, Reading reading) {
-        this(context, option, reading, Optional.empty());
+    ComposeInput(CommandContext context, ComposeFileOption option, ComposeDialect dialect) {
+        this(context, option, dialect, Optional.empty());
     }
 
     /** {@code stack} is the name of the project, for interpolation. */
-    ComposeInput(CommandContext context, ComposeFileOption option, Reading reading, Optional<String> stack) {
+    ComposeInput(CommandContext context, ComposeFileOption option, ComposeDialect dialect, Optional<String> stack) {
 
-        this.reading = reading;
+        this.dialect = dialect;
         this.context = context;
         this.files = option.contents(context);
-        var shell = withProfiles(context, option, reading);
-        var envFiles = envFiles(context, option, reading);
-        boolean project = reading == Reading.PROJECT;
+        var shell = withProfiles(context, option, dialect);
+        var envFiles = envFiles(context, option, dialect);
+        boolean project = dialect == ComposeDialect.PROJECT;
         EnvironmentFiles.Read envResult;
         if (project) {
             var found = ProjectEnvironment.find(option.files(), envFiles, shell, files);
@@ -82,7 +82,7 @@ final class ComposeInput {
         } else {
             this.fileNames = option.files();
             this.foundOverride = false;
-            boolean readsEnvFiles = reading != Reading.DOCKER_STACK || !envFiles.isEmpty();
+            boolean readsEnvFiles = dialect != ComposeDialect.DOCKER_STACK || !envFiles.isEmpty();
             envResult = readsEnvFiles
                     ? EnvironmentFiles.read(fileNames, envFiles, Environment.of(shell), files)
                     : new EnvironmentFiles.Read(Environment.of(shell), Diagnostics.none(), List.of());
@@ -158,14 +158,14 @@ final class ComposeInput {
 
     /** Returns the profiles of all services of a project, active or not. Empty for other files. */
     SortedMap<String, List<String>> serviceProfiles() {
-        return reading == Reading.PROJECT
+        return dialect == ComposeDialect.PROJECT
                 ? ProjectFiles.serviceProfiles(fileNames, environment, files)
                 : new TreeMap<>();
     }
 
     /** Returns the names of all services in the files, as far as they can be read. Prints nothing. */
     static Set<String> serviceNames(CommandContext context, ComposeFileOption option, String stack) {
-        return new ComposeInput(context, option, Reading.PROJECT, Optional.of(stack))
+        return new ComposeInput(context, option, ComposeDialect.PROJECT, Optional.of(stack))
                 .serviceProfiles()
                 .keySet();
     }
@@ -194,7 +194,7 @@ final class ComposeInput {
     List<String> fileNames() throws CommandException {
         if (fileNames.isEmpty()) {
             throw CommandException.error(
-                    reading == Reading.PROJECT
+                    dialect == ComposeDialect.PROJECT
                             ? "no compose.yaml or docker-compose.yml in this directory or its parents; specify a file with --compose-file"
                             : "specify a Compose file (with --compose-file)");
         }
@@ -212,17 +212,18 @@ final class ComposeInput {
     }
 
     /** In a project, COMPOSE_ENV_FILES is the default of {@code --env-file}. */
-    private static List<String> envFiles(CommandContext context, ComposeFileOption option, Reading reading) {
+    private static List<String> envFiles(CommandContext context, ComposeFileOption option, ComposeDialect dialect) {
         var listed = context.environment().getOrDefault("COMPOSE_ENV_FILES", "");
-        return reading == Reading.PROJECT && option.envFiles().isEmpty() && !listed.isEmpty()
+        return dialect == ComposeDialect.PROJECT && option.envFiles().isEmpty() && !listed.isEmpty()
                 ? List.of(listed.split(",", -1))
                 : option.envFiles();
     }
 
     /** Appends the {@code --profile} values to COMPOSE_PROFILES. In a project they replace it, as in Compose. */
-    private static Map<String, String> withProfiles(CommandContext context, ComposeFileOption option, Reading reading) {
+    private static Map<String, String> withProfiles(
+            CommandContext context, ComposeFileOption option, ComposeDialect dialect) {
         var variables = new HashMap<>(context.environment());
-        if (reading == Reading.PROJECT && !option.profiles().isEmpty()) {
+        if (dialect == ComposeDialect.PROJECT && !option.profiles().isEmpty()) {
             variables.remove(PROFILES_VARIABLE);
         }
         option.profiles()
@@ -233,7 +234,7 @@ final class ComposeInput {
 
     /** Returns all diagnostics for deploying the files as the given stack, or else as the stack that the files name. */
     Diagnostics check(Optional<String> stack) throws CommandException {
-        var loaded = ComposeLoader.load(fileNames(), environment, files, reading);
+        var loaded = ComposeLoader.load(fileNames(), environment, files, dialect);
         var diagnostics = environmentDiagnostics.and(loaded.diagnostics());
         return loaded.file()
                 .map(file -> check(stack.orElseGet(() -> declaredName(file)), file))
@@ -242,14 +243,14 @@ final class ComposeInput {
     }
 
     private Diagnostics check(String stack, ComposeFile file) {
-        var converted = StackConverter.convert(stack, file, files, reading);
+        var converted = StackConverter.convert(stack, file, files, dialect);
         return converted
                 .stack()
                 .map(spec -> {
                     var binds = ProjectBinds.resolve(file, spec, directory());
                     bindNotes.addAll(binds.listing());
                     binds.stack()
-                            .filter(_ -> reading == Reading.PROJECT)
+                            .filter(_ -> dialect == ComposeDialect.PROJECT)
                             .ifPresent(resolved ->
                                     bindNotes.addAll(HostSharing.of(resolved).notes()));
                     return binds.diagnostics();
@@ -282,7 +283,7 @@ final class ComposeInput {
             throws CommandException {
         var binds = ProjectBinds.resolve(file, spec, directory(), deployed, accepted);
         var stack = requireValid(binds.stack(), binds.diagnostics());
-        if (reading != Reading.PROJECT) {
+        if (dialect != ComposeDialect.PROJECT) {
             return binds;
         }
         var sharing = HostSharing.of(stack);
@@ -300,13 +301,13 @@ final class ComposeInput {
 
     /** Returns the merged files as one tree, for {@code config}. */
     Yaml.Mapping forDisplay(boolean interpolate) throws CommandException {
-        var loaded = ComposeLoader.loadForDisplay(fileNames(), environment, files, interpolate, reading);
+        var loaded = ComposeLoader.loadForDisplay(fileNames(), environment, files, interpolate, dialect);
         return requireValid(loaded.tree(), environmentDiagnostics.and(loaded.diagnostics()));
     }
 
     /** Returns the merged files as a deployable model. */
     ComposeFile forDeploy() throws CommandException {
-        var loaded = ComposeLoader.load(fileNames(), environment, files, reading);
+        var loaded = ComposeLoader.load(fileNames(), environment, files, dialect);
         trace = Optional.of(loaded.inputs());
         return requireValid(loaded.file(), environmentDiagnostics.and(loaded.diagnostics()));
     }
@@ -318,15 +319,15 @@ final class ComposeInput {
 
     /** Returns the stack that the first file alone defines; empty if that has errors. Prints nothing. */
     Optional<StackSpec> convertMainFile(String stack) {
-        return ComposeLoader.load(fileNames.subList(0, 1), environment, files, reading)
+        return ComposeLoader.load(fileNames.subList(0, 1), environment, files, dialect)
                 .file()
                 .flatMap(file ->
-                        StackConverter.convert(stack, file, files, reading).stack());
+                        StackConverter.convert(stack, file, files, dialect).stack());
     }
 
     /** Converts the model to a stack spec and the contents of its secrets and configs. */
     StackConverter.Converted convert(String stack, ComposeFile file) throws CommandException {
-        var converted = StackConverter.convert(stack, file, files, reading);
+        var converted = StackConverter.convert(stack, file, files, dialect);
         requireValid(converted.stack(), converted.diagnostics());
         return converted;
     }

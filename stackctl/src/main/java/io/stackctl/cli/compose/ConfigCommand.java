@@ -4,8 +4,8 @@ import io.stackctl.cli.client.connection.ClassPreloading;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.framework.ExitCode;
+import io.stackctl.compose.ComposeDialect;
 import io.stackctl.compose.ConfigPrinter;
-import io.stackctl.compose.Reading;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -51,7 +51,7 @@ public final class ConfigCommand implements Callable<Integer> {
     public Integer call() throws CommandException {
         ClassPreloading.loadForFiles();
         var file = new ComposeInput(context, compose, project.reading(compat)).forDisplay(!skipInterpolation);
-        boolean interpolated = !skipInterpolation && compat.reading() != Reading.DOCKER_STACK;
+        boolean interpolated = !skipInterpolation && compat.dialect() != ComposeDialect.DOCKER_STACK;
         context.print(interpolated ? ConfigPrinter.printReplaced(file) : ConfigPrinter.print(file));
         return ExitCode.SUCCESS.number();
     }

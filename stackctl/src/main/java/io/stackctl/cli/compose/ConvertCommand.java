@@ -4,7 +4,7 @@ import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.framework.ExitCode;
 import io.stackctl.cli.framework.StackNames;
-import io.stackctl.compose.Reading;
+import io.stackctl.compose.ComposeDialect;
 import io.stackctl.convert.EngineRequests;
 import io.stackctl.convert.RequestOmissions;
 import java.util.concurrent.Callable;
@@ -42,11 +42,11 @@ public final class ConvertCommand implements Callable<Integer> {
     @Override
     public Integer call() throws CommandException {
         StackNames.check(stack);
-        var input = new ComposeInput(context, compose, compat.reading());
+        var input = new ComposeInput(context, compose, compat.dialect());
         var file = input.forDeploy();
         var converted = input.convert(stack, file);
-        context.print(EngineRequests.print(converted, file, compat.reading()));
-        if (compat.reading() != Reading.DOCKER_STACK) {
+        context.print(EngineRequests.print(converted, file, compat.dialect()));
+        if (compat.dialect() != ComposeDialect.DOCKER_STACK) {
             RequestOmissions.of(converted.stack().orElseThrow())
                     .forEach(line -> context.printNotice("warning: " + line));
         }

@@ -115,7 +115,7 @@ final class HostSharing {
                     first,
                     candidates.stream()
                             .filter(onHost.negate())
-                            .filter(other -> other.container().naming().hosts().stream()
+                            .filter(other -> other.container().dns().hosts().stream()
                                     .anyMatch(host -> host.address().equals("host-gateway"))),
                     "they reach the host network through host-gateway");
         });

@@ -5,7 +5,7 @@ import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.framework.StackNames;
-import io.stackctl.compose.Reading;
+import io.stackctl.compose.ComposeDialect;
 import io.stackctl.report.ServiceState;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +37,7 @@ public final class LocalProject {
     }
 
     private static ComposeInput input(CommandContext context, FileSelection files) {
-        return new ComposeInput(context, files.applyTo(new ComposeFileOption()), Reading.PROJECT);
+        return new ComposeInput(context, files.applyTo(new ComposeFileOption()), ComposeDialect.PROJECT);
     }
 
     /** Returns the short names of the services in the project's files, including those of inactive profiles. */

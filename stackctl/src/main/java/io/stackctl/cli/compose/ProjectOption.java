@@ -1,7 +1,7 @@
 package io.stackctl.cli.compose;
 
 import io.stackctl.cli.framework.CommandException;
-import io.stackctl.compose.Reading;
+import io.stackctl.compose.ComposeDialect;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -27,15 +27,15 @@ final class ProjectOption {
         return Boolean.TRUE.equals(project);
     }
 
-    Reading reading() {
-        return isEnabled() ? Reading.PROJECT : Reading.STACKCTL;
+    ComposeDialect dialect() {
+        return isEnabled() ? ComposeDialect.PROJECT : ComposeDialect.STACKCTL;
     }
 
     /** For commands that also have {@code --compat}. */
-    Reading reading(CompatOption compat) throws CommandException {
-        if (isEnabled() && compat.reading() == Reading.DOCKER_STACK) {
+    ComposeDialect reading(CompatOption compat) throws CommandException {
+        if (isEnabled() && compat.dialect() == ComposeDialect.DOCKER_STACK) {
             throw CommandException.error("--project and --compat cannot be used together");
         }
-        return isEnabled() ? Reading.PROJECT : compat.reading();
+        return isEnabled() ? ComposeDialect.PROJECT : compat.dialect();
     }
 }

@@ -3,7 +3,7 @@ package io.stackctl.cli.compose;
 import io.stackctl.cli.build.BuildFingerprint;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
-import io.stackctl.compose.Reading;
+import io.stackctl.compose.ComposeDialect;
 import io.stackctl.compose.model.Build;
 import io.stackctl.compose.model.ComposeFile;
 import io.stackctl.report.ServiceState;
@@ -36,8 +36,8 @@ public record ServiceInFile(String image, Optional<Build> build, ComposeFile fil
     /** Empty if the files do not define the service. */
     public static Optional<ServiceInFile> read(CommandContext context, FileSelection files, ServiceState deployed)
             throws CommandException {
-        Reading reading = isOfProject(deployed) ? Reading.PROJECT : Reading.STACKCTL_WITH_BUILDS;
-        var input = new ComposeInput(context, files.applyTo(new ComposeFileOption()), reading, deployed.stackName());
+        ComposeDialect dialect = isOfProject(deployed) ? ComposeDialect.PROJECT : ComposeDialect.STACKCTL_WITH_BUILDS;
+        var input = new ComposeInput(context, files.applyTo(new ComposeFileOption()), dialect, deployed.stackName());
         input.activate(input.serviceProfiles().getOrDefault(deployed.shortName(), List.of()));
         ComposeFile file = input.forDeploy();
         StackSpec stack =

@@ -18,7 +18,7 @@ import io.stackctl.cli.framework.StackNames;
 import io.stackctl.cli.registry.RegistryCredentials;
 import io.stackctl.cluster.Bytes;
 import io.stackctl.cluster.format.Feature;
-import io.stackctl.compose.Reading;
+import io.stackctl.compose.ComposeDialect;
 import io.stackctl.compose.model.ComposeFile;
 import io.stackctl.compose.model.Deploy;
 import io.stackctl.convert.FileContent;
@@ -116,18 +116,18 @@ public final class StackInput {
     }
 
     public boolean isProject() {
-        return project.reading() == Reading.PROJECT;
+        return project.dialect() == ComposeDialect.PROJECT;
     }
 
     /** Returns the project's name with {@code --project}, or if no files are named and the project here is deployed as one. */
     public Optional<String> projectName(CommandContext context) throws CommandException {
         if (isProject()) {
-            return new ComposeInput(context, compose, Reading.PROJECT).projectName();
+            return new ComposeInput(context, compose, ComposeDialect.PROJECT).projectName();
         }
         if (project.isSet() || compose.hasFiles()) {
             return Optional.empty();
         }
-        Optional<String> name = new ComposeInput(context, compose, Reading.PROJECT).readableProjectName();
+        Optional<String> name = new ComposeInput(context, compose, ComposeDialect.PROJECT).readableProjectName();
         try (var connection = new SharedConnection(context)) {
             if (name.isPresent()) {
                 recallProject(context, connection, name.get());
@@ -198,8 +198,10 @@ public final class StackInput {
             throw CommandException.error(
                     "specify a Compose file (with --compose-file), or use --project for the Compose project in this directory");
         }
-        var reading = build && project.reading() == Reading.STACKCTL ? Reading.STACKCTL_WITH_BUILDS : project.reading();
-        var files = new ComposeInput(context, compose, reading, Optional.of(stack));
+        var dialect = build && project.dialect() == ComposeDialect.STACKCTL
+                ? ComposeDialect.STACKCTL_WITH_BUILDS
+                : project.dialect();
+        var files = new ComposeInput(context, compose, dialect, Optional.of(stack));
         if (prune && selection.isPartial()) {
             throw CommandException.error(
                     "--prune cannot be used with --service, which leaves all other services as they are");
@@ -275,7 +277,7 @@ public final class StackInput {
                         .starting(servicesToStart(spec))
                         .skipping(skipped),
                 source);
-        var fileToBuild = Optional.of(file).filter(_ -> reading.builds());
+        var fileToBuild = Optional.of(file).filter(_ -> dialect.builds());
         var locator = new ViolationLocator(stack, file.tree());
         return new PreparedDeploy(
                 request,

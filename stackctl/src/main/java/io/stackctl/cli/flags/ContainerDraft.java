@@ -62,7 +62,7 @@ final class ContainerDraft {
         health = new HealthDraft(spec.healthcheck());
         stopSignal = spec.stopSignal();
         stopGrace = spec.stopGrace();
-        hostnameAndDns = new HostnameAndDnsDraft(spec.naming());
+        hostnameAndDns = new HostnameAndDnsDraft(spec.dns());
         privileges = new PrivilegeDraft(spec.privileges());
         logDriver = spec.logDriver().map(LogDriver::name).orElse("");
         logOptions = new TreeMap<>(spec.logDriver().map(LogDriver::options).orElse(new TreeMap<>()));
@@ -91,7 +91,7 @@ final class ContainerDraft {
                         original.command().openStdin(),
                         init,
                         original.command().hooks()),
-                hostnameAndDns.naming(),
+                hostnameAndDns.dns(),
                 labels(),
                 mounts(),
                 secrets,

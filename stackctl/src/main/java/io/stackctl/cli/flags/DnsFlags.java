@@ -1,6 +1,6 @@
 package io.stackctl.cli.flags;
 
-import io.stackctl.spec.Naming;
+import io.stackctl.spec.ContainerDns;
 import java.util.List;
 import java.util.function.Function;
 
@@ -15,7 +15,7 @@ final class DnsFlags {
                         "ADDRESS",
                         "custom DNS servers",
                         (draft, value) -> {
-                            if (!Naming.isServer(value)) {
+                            if (!ContainerDns.isServer(value)) {
                                 throw new FlagException("expected an IP address");
                             }
                             if (!draft.container.hostnameAndDns.servers.contains(value)) {
@@ -60,11 +60,11 @@ final class DnsFlags {
                 (draft, value) -> list.apply(draft).remove(value));
     }
 
-    private static Naming.Host host(String text) throws FlagException {
+    private static ContainerDns.Host host(String text) throws FlagException {
         int separator = text.indexOf('=') > 0 ? text.indexOf('=') : text.indexOf(':');
         if (separator < 1 || separator == text.length() - 1) {
             throw new FlagException("bad format for add-host: expected name:address");
         }
-        return new Naming.Host(text.substring(0, separator), text.substring(separator + 1));
+        return new ContainerDns.Host(text.substring(0, separator), text.substring(separator + 1));
     }
 }

@@ -1,6 +1,6 @@
 package io.stackctl.cli.flags;
 
-import io.stackctl.spec.Naming;
+import io.stackctl.spec.ContainerDns;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -9,21 +9,21 @@ import java.util.Optional;
 final class HostnameAndDnsDraft {
     Optional<String> hostname;
     final Optional<String> domain;
-    final List<Naming.Host> hosts;
+    final List<ContainerDns.Host> hosts;
     final List<String> servers;
     final List<String> search;
     final List<String> options;
 
-    HostnameAndDnsDraft(Naming naming) {
-        hostname = naming.hostname();
-        domain = naming.domain();
-        hosts = new ArrayList<>(naming.hosts());
-        servers = new ArrayList<>(naming.servers());
-        search = new ArrayList<>(naming.search());
-        options = new ArrayList<>(naming.options());
+    HostnameAndDnsDraft(ContainerDns dns) {
+        hostname = dns.hostname();
+        domain = dns.domain();
+        hosts = new ArrayList<>(dns.hosts());
+        servers = new ArrayList<>(dns.servers());
+        search = new ArrayList<>(dns.search());
+        options = new ArrayList<>(dns.options());
     }
 
-    Naming naming() {
-        return new Naming(hostname, domain, hosts, servers, search, options);
+    ContainerDns dns() {
+        return new ContainerDns(hostname, domain, hosts, servers, search, options);
     }
 }

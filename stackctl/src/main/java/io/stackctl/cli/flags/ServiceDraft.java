@@ -102,7 +102,7 @@ final class ServiceDraft {
                 List.copyOf(networks.values()),
                 ports.stream().sorted(PORT_ORDER).toList(),
                 endpointMode,
-                original.pace(),
+                original.timings(),
                 original.dependencies(),
                 forceUpdate,
                 original.preDeploy(),

@@ -1,7 +1,7 @@
 package io.stackctl.cli.listing;
 
-import io.stackctl.cluster.Lag;
 import io.stackctl.cluster.Node;
+import io.stackctl.cluster.SyncLag;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -14,7 +14,7 @@ public final class OutOfSyncNodes {
 
     /** Returns the node's sync problem and its cause, on one line. */
     public static String explain(Node node) {
-        return Cells.oneLine(Lag.explain(node));
+        return Cells.oneLine(SyncLag.explain(node));
     }
 
     /**
@@ -22,13 +22,13 @@ public final class OutOfSyncNodes {
      * stored message.
      */
     public static String statusMessage(Node node) {
-        return Lag.of(node) == Lag.NONE ? node.status().message() : explain(node);
+        return SyncLag.of(node) == SyncLag.NONE ? node.status().message() : explain(node);
     }
 
     public static List<String> warnings(List<Node> nodes) {
         var warnings = new ArrayList<String>();
         for (var node : nodes) {
-            if (Lag.of(node) != Lag.NONE) {
+            if (SyncLag.of(node) != SyncLag.NONE) {
                 warnings.add("WARNING: node " + Cells.oneLine(node.description().hostname()) + " is " + explain(node));
             }
         }

@@ -37,7 +37,7 @@ public final class Yaml {
     private static void write(JsonGenerator generator, Value value) {
         switch (value) {
             case Value.Text(var text) -> generator.writeString(text);
-            case Value.Whole(var number) -> generator.writeNumber(number);
+            case Value.IntegerValue(var number) -> generator.writeNumber(number);
             case Value.Decimal(var number) -> generator.writeNumber(number);
             case Value.Flag(var set) -> generator.writeBoolean(set);
             case Value.Items(var items) -> {

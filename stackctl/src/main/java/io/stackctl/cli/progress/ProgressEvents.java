@@ -216,7 +216,7 @@ public final class ProgressEvents {
     }
 
     private static boolean isServing(Task task) {
-        return task.alive() && task.serving() instanceof Serving.In;
+        return task.alive() && task.serving() instanceof Serving.InRotation;
     }
 
     /** The time that a task has waited for its predecessor to end is not part of its own start. */

@@ -171,7 +171,7 @@ record RolloutCount(long reached, long total, Progress.Direction direction) {
         }
 
         private boolean isUp(Task task) {
-            return (task.alive() && task.serving() instanceof Serving.In) || completed.contains(task.id());
+            return (task.alive() && task.serving() instanceof Serving.InRotation) || completed.contains(task.id());
         }
 
         private boolean isNew(Task task) {

@@ -287,7 +287,7 @@ final class ServiceViews {
             return line(
                     Mark.UNCHANGED,
                     switch (keep.reason()) {
-                        case LEFT_FILE -> "kept: no longer in the compose file (--prune removes it)";
+                        case NOT_IN_FILES -> "kept: no longer in the compose file (--prune removes it)";
                         case UNCHANGED -> "unchanged";
                     },
                     "");

@@ -201,7 +201,7 @@ public record ClusterUpgrade(
     }
 
     private static Optional<String> leaseWarning(ServiceState service) {
-        Optional<Lease> lease = service.spec().pace().lease();
+        Optional<Lease> lease = service.spec().timings().lease();
         if (lease.isEmpty() || service.service().stopped()) {
             return Optional.empty();
         }

@@ -17,7 +17,7 @@ import io.stackctl.rollout.ServiceVerdict;
 import io.stackctl.rollout.SlotHealth;
 import io.stackctl.rollout.StartWatch;
 import io.stackctl.rollout.Thresholds;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import io.stackctl.schedule.Slots;
 import io.stackctl.spec.Rollout;
 import io.stackctl.spec.ServiceSpec;
@@ -75,15 +75,15 @@ public final class MovedTasks {
     public boolean reportHeldBack(Responses.Tasks current) {
         boolean lasting = false;
         for (ServiceState service : current.services()) {
-            List<Place> places = keptSlots(service, current);
-            Task cause = holdingBack(service, places, current.nodes()).orElse(null);
+            List<SlotTasks> tasksBySlot = keptSlots(service, current);
+            Task cause = holdingBack(service, tasksBySlot, current.nodes()).orElse(null);
             if (cause == null) {
                 continue;
             }
             String name = service.name();
             String reason =
                     "the moves of service " + name + " are held back because " + TaskFailureCause.whyNotUp(cause);
-            if (places.stream().anyMatch(place -> isLasting(service.spec(), place, cause))) {
+            if (tasksBySlot.stream().anyMatch(slotTasks -> isLasting(service.spec(), slotTasks, cause))) {
                 // A start-first move would still wait for its replacement.
                 String order = service.spec().update().order() == Rollout.Order.START_FIRST
                         ? "--update-order stop-first "
@@ -117,10 +117,10 @@ public final class MovedTasks {
         boolean failed = false;
         for (ServiceState service : current.services()) {
             Set<Slot> moved = slots.getOrDefault(service.service().id(), Set.of());
-            List<Place> places = keptSlots(service, current).stream()
-                    .filter(place -> moved.contains(place.slot()) && isReplaced(place))
+            List<SlotTasks> tasksBySlot = keptSlots(service, current).stream()
+                    .filter(slotTasks -> moved.contains(slotTasks.slot()) && isReplaced(slotTasks))
                     .toList();
-            switch (watch.observe(service.spec(), places, now())) {
+            switch (watch.observe(service.spec(), tasksBySlot, now())) {
                 case StartWatch.Done _ -> {}
                 case StartWatch.Waiting _ -> starting.add(service.name());
                 case StartWatch.Failed(var task) -> {
@@ -143,44 +143,44 @@ public final class MovedTasks {
     }
 
     /** A task whose restart policy allows no replacement only stops. */
-    private boolean isReplaced(Place place) {
-        return place.finalAttempt().filter(mustLeave).isEmpty();
+    private boolean isReplaced(SlotTasks slotTasks) {
+        return slotTasks.finalAttempt().filter(mustLeave).isEmpty();
     }
 
-    private Optional<Task> holdingBack(ServiceState service, List<Place> places, List<Node> nodes) {
-        if (!slots.containsKey(service.service().id()) || places.stream().noneMatch(this::awaitsMove)) {
+    private Optional<Task> holdingBack(ServiceState service, List<SlotTasks> tasksBySlot, List<Node> nodes) {
+        if (!slots.containsKey(service.service().id()) || tasksBySlot.stream().noneMatch(this::awaitsMove)) {
             return Optional.empty();
         }
         Predicate<NodeId> lost = id -> nodes.stream()
                 .noneMatch(node -> node.id().equals(id) && node.status().state() != Node.State.DOWN);
-        return ReplacementBudget.holdingBack(service.spec(), places, lost, now());
+        return ReplacementBudget.holdingBack(service.spec(), tasksBySlot, lost, now());
     }
 
     /** A task that stays with its data has another remedy. */
-    private boolean awaitsMove(Place place) {
-        return place.newest().volumeWait().isEmpty()
-                && place.occupants().stream()
-                        .anyMatch(task -> mustLeave.test(task) && task.serving() instanceof Serving.In);
+    private boolean awaitsMove(SlotTasks slotTasks) {
+        return slotTasks.newest().volumeWait().isEmpty()
+                && slotTasks.occupants().stream()
+                        .anyMatch(task -> mustLeave.test(task) && task.serving() instanceof Serving.InRotation);
     }
 
-    private boolean isLasting(ServiceSpec spec, Place place, Task cause) {
-        if (!place.slot().equals(cause.slot())) {
+    private boolean isLasting(ServiceSpec spec, SlotTasks slotTasks, Task cause) {
+        if (!slotTasks.slot().equals(cause.slot())) {
             return false;
         }
-        return switch (ServiceVerdict.ofSlot(spec, place, now())) {
+        return switch (ServiceVerdict.ofSlot(spec, slotTasks, now())) {
             case ServiceVerdict.CrashLooping loop -> loop.restarts() >= Thresholds.LASTING_CRASH_LOOP;
             case ServiceVerdict.Blocked(var task) -> !task.occupiesSlot() || task.equals(cause);
             // The old task still serves, and its replacement has used up its restarts.
-            case ServiceVerdict.Up _ -> cause.equals(place.newest()) && !cause.occupiesSlot();
+            case ServiceVerdict.Up _ -> cause.equals(slotTasks.newest()) && !cause.occupiesSlot();
             case ServiceVerdict.Starting _, ServiceVerdict.Idle _ -> false;
         };
     }
 
-    private static List<Place> keptSlots(ServiceState service, Responses.Tasks current) {
+    private static List<SlotTasks> keptSlots(ServiceState service, Responses.Tasks current) {
         if (service.service().removing()) {
             return List.of();
         }
-        return Slots.of(service.service(), service.spec(), Place.all(service.tasks()), current.nodes())
+        return Slots.of(service.service(), service.spec(), SlotTasks.all(service.tasks()), current.nodes())
                 .kept();
     }
 

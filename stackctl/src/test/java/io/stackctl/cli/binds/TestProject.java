@@ -3,9 +3,9 @@ package io.stackctl.cli.binds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
+import io.stackctl.compose.ComposeDialect;
 import io.stackctl.compose.ComposeLoader;
 import io.stackctl.compose.Environment;
-import io.stackctl.compose.Reading;
 import io.stackctl.convert.StackConverter;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -66,10 +66,10 @@ record TestProject(Path directory) {
         };
         var environment =
                 Environment.of(Map.of("HOME", directory.resolveSibling("home").toString()));
-        var loaded = ComposeLoader.load(List.of("compose.yml"), environment, files, Reading.PROJECT);
+        var loaded = ComposeLoader.load(List.of("compose.yml"), environment, files, ComposeDialect.PROJECT);
         assertThat(loaded.diagnostics().errors()).isEmpty();
         var file = loaded.file().orElseThrow();
-        var stack = StackConverter.convert("shop", file, files, Reading.PROJECT)
+        var stack = StackConverter.convert("shop", file, files, ComposeDialect.PROJECT)
                 .stack()
                 .orElseThrow();
         return ProjectBinds.resolve(file, stack, directory, deployed, List.of());

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cluster.Node;
+import io.stackctl.compose.ComposeDialect;
 import io.stackctl.compose.ComposeLoader;
 import io.stackctl.compose.Environment;
-import io.stackctl.compose.Reading;
 import io.stackctl.compose.model.ComposeFile;
 import io.stackctl.convert.StackConverter;
 import io.stackctl.fixtures.NodeBuilder;
@@ -92,7 +92,7 @@ class BuildPlanTest {
 
     private List<BuildTarget> plan(String yaml) throws CommandException {
         var file = load(yaml);
-        var stack = StackConverter.convert("shop", file, new OneFile(directory, yaml), Reading.PROJECT)
+        var stack = StackConverter.convert("shop", file, new OneFile(directory, yaml), ComposeDialect.PROJECT)
                 .stack();
         return BuildPlan.of(file, stack.orElseThrow(), NODES, _ -> true);
     }
@@ -102,7 +102,7 @@ class BuildPlanTest {
                         List.of("compose.yml"),
                         Environment.of(Map.of("NPM_TOKEN", "hidden")),
                         new OneFile(directory, yaml),
-                        Reading.PROJECT)
+                        ComposeDialect.PROJECT)
                 .file()
                 .orElseThrow();
     }

@@ -2,9 +2,9 @@ package io.stackctl.cli.compose;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stackctl.compose.ComposeDialect;
 import io.stackctl.compose.ComposeLoader;
 import io.stackctl.compose.Environment;
-import io.stackctl.compose.Reading;
 import io.stackctl.convert.StackConverter;
 import io.stackctl.spec.project.Colocation;
 import java.io.ByteArrayInputStream;
@@ -24,9 +24,9 @@ class HostSharingTest {
                     .append("}\n");
         }
         var files = new LocalFiles(new ByteArrayInputStream(text.toString().getBytes(StandardCharsets.UTF_8)));
-        var loaded = ComposeLoader.load(List.of("-"), Environment.of(Map.of()), files, Reading.PROJECT);
+        var loaded = ComposeLoader.load(List.of("-"), Environment.of(Map.of()), files, ComposeDialect.PROJECT);
         assertThat(loaded.diagnostics().errors()).isEmpty();
-        return HostSharing.of(StackConverter.convert("shop", loaded.file().orElseThrow(), files, Reading.PROJECT)
+        return HostSharing.of(StackConverter.convert("shop", loaded.file().orElseThrow(), files, ComposeDialect.PROJECT)
                 .stack()
                 .orElseThrow());
     }

@@ -1,8 +1,8 @@
 package io.stackctl.cli.compose;
 
+import io.stackctl.compose.ComposeDialect;
 import io.stackctl.compose.ComposeLoader;
 import io.stackctl.compose.Environment;
-import io.stackctl.compose.Reading;
 import io.stackctl.compose.model.ComposeFile;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -15,7 +15,7 @@ public final class LoadedProjects {
 
     public static ComposeFile load(Path file) {
         var files = new LocalFiles(InputStream.nullInputStream());
-        return ComposeLoader.load(List.of(file.toString()), Environment.of(Map.of()), files, Reading.PROJECT)
+        return ComposeLoader.load(List.of(file.toString()), Environment.of(Map.of()), files, ComposeDialect.PROJECT)
                 .file()
                 .orElseThrow();
     }

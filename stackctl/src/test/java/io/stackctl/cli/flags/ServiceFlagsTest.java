@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stackctl.convert.NewService;
 import io.stackctl.option.TmpfsLabels;
+import io.stackctl.spec.ContainerDns;
 import io.stackctl.spec.FileReference;
 import io.stackctl.spec.Healthcheck;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.MountSpec;
-import io.stackctl.spec.Naming;
 import io.stackctl.spec.PortSpec;
 import io.stackctl.spec.Rollout;
 import io.stackctl.spec.ServiceSpec;
@@ -228,7 +228,7 @@ class ServiceFlagsTest {
         assertThat(spec.resources().reservation().generic()).containsEntry("gpu", 2L);
         assertThat(spec.placement().constraints()).hasToString("[node.role==manager]");
         assertThat(spec.placement().maxReplicasPerNode()).isEqualTo(3);
-        assertThat(spec.container().naming().hosts()).containsExactly(new Naming.Host("db", "10.0.0.9"));
+        assertThat(spec.container().dns().hosts()).containsExactly(new ContainerDns.Host("db", "10.0.0.9"));
         assertThat(spec.container().privileges().capabilitiesDropped()).containsExactly("CAP_NET_RAW");
         assertThat(spec.networks().getFirst().aliases()).containsExactly("api", "www");
         var next = update(
@@ -250,7 +250,7 @@ class ServiceFlagsTest {
         assertThat(next.container().privileges().capabilitiesAdded()).isEmpty();
         assertThat(next.container().privileges().capabilitiesDropped()).isEmpty();
         assertThat(next.placement().constraints()).isEmpty();
-        assertThat(next.container().naming().hosts()).isEmpty();
+        assertThat(next.container().dns().hosts()).isEmpty();
         assertThat(next.networks()).isEmpty();
         assertThat(next.forceUpdate()).isEqualTo(1);
     }

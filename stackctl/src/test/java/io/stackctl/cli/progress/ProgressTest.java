@@ -8,7 +8,7 @@ import static io.stackctl.cli.Samples.status;
 import static io.stackctl.cli.Samples.task;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stackctl.cluster.Birth;
+import io.stackctl.cluster.CreationOrder;
 import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Progress;
@@ -54,7 +54,7 @@ class ProgressTest {
                             new Subject(ObjectKind.SERVICE, "demo_redis", "sid-redis"),
                             PlanStep.Keep.Reason.UNCHANGED)));
     private static final Progress FORWARD = new Progress.Rolling(
-            Progress.Direction.FORWARD, START, new Birth(new Revision(100), 0), Optional.empty(), 2);
+            Progress.Direction.FORWARD, START, new CreationOrder(new Revision(100), 0), Optional.empty(), 2);
 
     private static final StackStatus STARTING = status(
             101,
@@ -207,7 +207,7 @@ class ProgressTest {
         var back = new Progress.Rolling(
                 Progress.Direction.BACK,
                 START,
-                new Birth(new Revision(110), 0),
+                new CreationOrder(new Revision(110), 0),
                 Optional.of(new RolloutCause.Unrecognized("1 of 2 tasks failed", false)),
                 2);
         var status =

@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cli.Samples.ServiceBuilder;
 import io.stackctl.cli.Samples.TaskBuilder;
-import io.stackctl.cluster.Birth;
+import io.stackctl.cluster.CreationOrder;
 import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Progress;
@@ -60,7 +60,8 @@ class UpdateProgressTest {
         return service("web")
                 .checked()
                 .version(2)
-                .progress(new Progress.Rolling(direction, START, new Birth(new Revision(100), 0), Optional.empty(), 2))
+                .progress(new Progress.Rolling(
+                        direction, START, new CreationOrder(new Revision(100), 0), Optional.empty(), 2))
                 .task(serving(1).version(2));
     }
 

@@ -12,7 +12,7 @@ import static io.stackctl.cli.Samples.taskOn;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cli.Samples;
-import io.stackctl.cluster.Birth;
+import io.stackctl.cluster.CreationOrder;
 import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Progress;
@@ -45,7 +45,7 @@ class VerdictTest {
     private static final Progress BACK = new Progress.Rolling(
             Progress.Direction.BACK,
             START,
-            new Birth(new Revision(110), 0),
+            new CreationOrder(new Revision(110), 0),
             Optional.of(new RolloutCause.Unrecognized("too many failures", false)),
             2);
 

@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cli.Samples.ServiceBuilder;
 import io.stackctl.cli.Samples.TaskBuilder;
-import io.stackctl.cluster.Birth;
+import io.stackctl.cluster.CreationOrder;
 import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Progress;
@@ -30,7 +30,7 @@ class WaitAdvisorTest {
             new WaitAdvisor(_ -> Optional.of(service("web").build().spec()));
 
     private static ServiceBuilder web() {
-        var start = new Birth(new Revision(100), 0);
+        var start = new CreationOrder(new Revision(100), 0);
         return service("web")
                 .version(2)
                 .progress(new Progress.Rolling(Progress.Direction.FORWARD, START, start, Optional.empty(), 2));

@@ -14,7 +14,7 @@ import io.stackctl.node.agent.task.TaskAbandonment;
 import io.stackctl.node.limits.AgentLimits;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.project.ProjectLifecycle;
-import io.stackctl.view.NodePicture;
+import io.stackctl.view.DesiredNodeState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -55,7 +55,7 @@ public final class Agent {
     private Optional<Revision> stalled = Optional.empty();
 
     /** What DNS and load balancing have applied, if the world {@linkplain World#observePorts observes ports}. */
-    Optional<NodePicture> applied = Optional.empty();
+    Optional<DesiredNodeState> applied = Optional.empty();
 
     final SortedMap<TaskKey, Server> servers = new TreeMap<>();
 
@@ -95,7 +95,7 @@ public final class Agent {
         view = world.state;
         viewSession = session;
         if (stalled.isEmpty()) {
-            applied = world.nodeStates.map(states -> states.picture(node));
+            applied = world.nodeStates.map(states -> states.desiredState(node));
         }
         followAll();
         servers.values().removeIf(Server::hasEnded);
@@ -136,7 +136,8 @@ public final class Agent {
         }
         var container = containers.get(task.key());
         if (container == null) {
-            container = new Container(task.slot(), view.spec(task.spec()).pace().lease());
+            container =
+                    new Container(task.slot(), view.spec(task.spec()).timings().lease());
             containers.put(task.key(), container);
             engine.judgeSoon();
             if (task.shouldRun()) {

@@ -1,8 +1,8 @@
 package io.stackctl.simulation.engine;
 
 import io.stackctl.cluster.Attempts;
-import io.stackctl.cluster.Birth;
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.CreationOrder;
 import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Slot;
@@ -13,13 +13,13 @@ import io.stackctl.cluster.TaskKey;
 import io.stackctl.report.ServiceState;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Mode;
-import io.stackctl.spec.Pace;
 import io.stackctl.spec.PortSpec;
 import io.stackctl.spec.Restart;
 import io.stackctl.spec.Rollout;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.ServiceSpec.Dependencies;
 import io.stackctl.spec.SubmittedForm;
+import io.stackctl.spec.TaskTimings;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -63,7 +63,7 @@ public final class AlteredRecords {
                 Rollout.Order.STOP_FIRST);
     }
 
-    static Task with(Task task, SpecVersion version, Birth born, Instant notBefore, Attempts attempts) {
+    static Task with(Task task, SpecVersion version, CreationOrder born, Instant notBefore, Attempts attempts) {
         return new Task(
                 task.key(),
                 version,
@@ -90,7 +90,8 @@ public final class AlteredRecords {
                 Desired.READY,
                 task.status(),
                 task.serving(),
-                new Birth(task.creationOrder().revision(), task.creationOrder().ordinal() + 1_000),
+                new CreationOrder(
+                        task.creationOrder().revision(), task.creationOrder().ordinal() + 1_000),
                 task.createdAt(),
                 Optional.empty(),
                 task.createdAt(),
@@ -113,7 +114,7 @@ public final class AlteredRecords {
                 spec.networks(),
                 spec.ports(),
                 spec.endpointMode(),
-                spec.pace(),
+                spec.timings(),
                 spec.dependencies(),
                 spec.forceUpdate(),
                 spec.preDeploy(),
@@ -122,12 +123,12 @@ public final class AlteredRecords {
                 List.of());
     }
 
-    static ServiceSpec with(ServiceSpec spec, Rollout update, Rollout rollback, Pace pace) {
+    static ServiceSpec with(ServiceSpec spec, Rollout update, Rollout rollback, TaskTimings pace) {
         return with(spec, update, rollback, pace, spec.dependencies());
     }
 
     static ServiceSpec with(
-            ServiceSpec spec, Rollout update, Rollout rollback, Pace pace, Optional<Dependencies> dependencies) {
+            ServiceSpec spec, Rollout update, Rollout rollback, TaskTimings pace, Optional<Dependencies> dependencies) {
         return new ServiceSpec(
                 spec.name(),
                 spec.labels(),
@@ -166,7 +167,7 @@ public final class AlteredRecords {
                 spec.networks(),
                 List.of(port),
                 spec.endpointMode(),
-                spec.pace(),
+                spec.timings(),
                 spec.dependencies(),
                 spec.forceUpdate(),
                 spec.preDeploy(),

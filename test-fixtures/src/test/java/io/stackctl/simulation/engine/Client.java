@@ -7,8 +7,8 @@ import io.stackctl.cluster.TaskAddress;
 import io.stackctl.cluster.TaskKey;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.spec.PortSpec;
+import io.stackctl.view.DesiredNodeState;
 import io.stackctl.view.Frontend;
-import io.stackctl.view.NodePicture;
 import io.stackctl.view.TaskAssignment;
 import java.util.List;
 import java.util.Optional;
@@ -135,7 +135,7 @@ public record Client(World world, Agent origin, Route route) {
         return container != null && container.listensOn(port);
     }
 
-    private static NodePicture applied(Agent agent) {
+    private static DesiredNodeState applied(Agent agent) {
         return agent.applied.orElseThrow();
     }
 

@@ -13,13 +13,13 @@ import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskKey;
 import io.stackctl.cluster.reason.ListeningPorts;
 import io.stackctl.cluster.reason.TaskActivity;
-import io.stackctl.reconcile.Memo;
 import io.stackctl.reconcile.NodeLag;
 import io.stackctl.reconcile.Observed;
-import io.stackctl.reconcile.Observed.NodeSight;
+import io.stackctl.reconcile.Observed.NodeObservation;
 import io.stackctl.reconcile.Reconciler;
 import io.stackctl.reconcile.StageTrace;
 import io.stackctl.reconcile.Tick;
+import io.stackctl.reconcile.TickCache;
 import io.stackctl.rollout.PortReadiness;
 import io.stackctl.simulation.invariant.Violation;
 import io.stackctl.wire.LegacyTaskText;
@@ -66,7 +66,7 @@ public final class Leader {
     private final SortedMap<NodeId, Instant> received = new TreeMap<>();
     private Instant since = Instant.EPOCH;
     private Duration wallOffset = Duration.ZERO;
-    private Memo memo;
+    private TickCache tickCache;
     private Optional<NodeLag> lag = Optional.empty();
     private int lastId;
     private Instant wakeAt = Instant.MAX;
@@ -81,7 +81,7 @@ public final class Leader {
         this.bug = bug;
         this.looksTwice = looksTwice;
         this.tasksPerTick = tasksPerTick;
-        this.memo = new Memo(tasksPerTick);
+        this.tickCache = new TickCache(tasksPerTick);
     }
 
     public void report(NodeId node, TaskKey task, Phase phase) {
@@ -178,7 +178,7 @@ public final class Leader {
         since = world.now;
         term++;
         lag.ifPresent(_ -> watchLag());
-        memo = new Memo(tasksPerTick);
+        tickCache = new TickCache(tasksPerTick);
         update = true;
         world.agents.values().forEach(agent -> world.after(world.between(100, 2_000), agent::announce));
     }
@@ -271,19 +271,19 @@ public final class Leader {
             return bug.get().tick(state, observed, this::newId, this::compare);
         }
         if (!traced) {
-            return Reconciler.tick(state, observed, this::newId, memo);
+            return Reconciler.tick(state, observed, this::newId, tickCache);
         }
         var tick = looksTwice
                 ? compared(state, observed)
-                : StageTrace.tick(state, observed, this::newId, memo, this::compare);
+                : StageTrace.tick(state, observed, this::newId, tickCache, this::compare);
         Violation.unless(tick.changes().size() <= Limits.CHANGES_PER_TICK, "too many changes");
         return tick;
     }
 
     private Observed observed(ClusterState state) {
-        var observations = new TreeMap<NodeId, NodeSight>();
-        received.forEach(
-                (node, when) -> observations.put(node, new NodeSight(!World.down(state, node), appliedBy(node), when)));
+        var observations = new TreeMap<NodeId, NodeObservation>();
+        received.forEach((node, when) ->
+                observations.put(node, new NodeObservation(!World.down(state, node), appliedBy(node), when)));
         return new Observed(
                         world.now, since, observations, new EveryMinute(), Collections.emptySortedSet(), Duration.ZERO)
                 .withWallOffset(wallOffset);
@@ -296,7 +296,7 @@ public final class Leader {
         int after = lastId;
         lastId = before;
         Ids again = this::newId;
-        var quick = Reconciler.tick(state, observed, again, memo);
+        var quick = Reconciler.tick(state, observed, again, tickCache);
         lastId = after;
         Violation.unless(
                 full.changes().equals(quick.changes()),

@@ -1,9 +1,9 @@
 package io.stackctl.simulation.engine;
 
 import io.stackctl.cluster.Attempts;
-import io.stackctl.cluster.Birth;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.CreationOrder;
 import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Ids;
 import io.stackctl.cluster.NetworkId;
@@ -22,10 +22,10 @@ import io.stackctl.reconcile.StageTrace;
 import io.stackctl.reconcile.Tick;
 import io.stackctl.report.StackStatus;
 import io.stackctl.spec.Ipv4Address;
-import io.stackctl.spec.Pace;
 import io.stackctl.spec.Restart;
 import io.stackctl.spec.Rollout;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.TaskTimings;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -62,10 +62,10 @@ public enum PlantedBug {
                     spec,
                     spec.update(),
                     spec.rollback(),
-                    new Pace(
-                            spec.pace().drain(),
+                    new TaskTimings(
+                            spec.timings().drain(),
                             Duration.ofDays(99),
-                            spec.pace().lease()));
+                            spec.timings().lease()));
         }
     },
     /** With start-first, the new task and the old task wait for each other. */
@@ -119,7 +119,7 @@ public enum PlantedBug {
         @Override
         Task seen(ClusterState state, Task task) {
             return AlteredRecords.with(
-                    task, task.version(), new Birth(Revision.ZERO, 0), task.notBefore(), task.attempts());
+                    task, task.version(), new CreationOrder(Revision.ZERO, 0), task.notBefore(), task.attempts());
         }
     },
     /** A load balancer change counts as applied as soon as it is committed, whatever the nodes have reported. */
@@ -130,7 +130,7 @@ public enum PlantedBug {
             state.nodes()
                     .keys()
                     .forEach(id -> observations.put(
-                            id, new Observed.NodeSight(true, new Revision(Long.MAX_VALUE), observed.now())));
+                            id, new Observed.NodeObservation(true, new Revision(Long.MAX_VALUE), observed.now())));
             return new Observed(
                             observed.now(),
                             observed.since(),
@@ -153,7 +153,10 @@ public enum PlantedBug {
         @Override
         ServiceSpec seen(ServiceSpec spec) {
             return AlteredRecords.with(
-                    spec, AlteredRecords.oneMore(spec.update()), AlteredRecords.oneMore(spec.rollback()), spec.pace());
+                    spec,
+                    AlteredRecords.oneMore(spec.update()),
+                    AlteredRecords.oneMore(spec.rollback()),
+                    spec.timings());
         }
     },
     /** Replacements continue whatever their failures. */
@@ -161,7 +164,7 @@ public enum PlantedBug {
         @Override
         ServiceSpec seen(ServiceSpec spec) {
             return AlteredRecords.with(
-                    spec, spec.update().with(Rollout.OnFailure.CONTINUE), spec.rollback(), spec.pace());
+                    spec, spec.update().with(Rollout.OnFailure.CONTINUE), spec.rollback(), spec.timings());
         }
     },
 
@@ -184,14 +187,15 @@ public enum PlantedBug {
     BALANCE_WITHOUT_STEPS {
         @Override
         ServiceSpec seen(ServiceSpec spec) {
-            return AlteredRecords.with(spec, AlteredRecords.parallel(spec.update(), 0), spec.rollback(), spec.pace());
+            return AlteredRecords.with(
+                    spec, AlteredRecords.parallel(spec.update(), 0), spec.rollback(), spec.timings());
         }
     },
     /** A task that must not run twice is replaced as soon as its node counts as down. */
     LEASE_NOT_WAITED_FOR {
         @Override
         ServiceSpec seen(ServiceSpec spec) {
-            var pace = new Pace(spec.pace().drain(), spec.pace().progressDeadline());
+            var pace = new TaskTimings(spec.timings().drain(), spec.timings().progressDeadline());
             return AlteredRecords.with(spec, spec.update(), spec.rollback(), pace);
         }
     },
@@ -217,7 +221,7 @@ public enum PlantedBug {
                     spec,
                     AlteredRecords.pace(spec.update(), true, false),
                     AlteredRecords.pace(spec.rollback(), true, false),
-                    spec.pace());
+                    spec.timings());
         }
     },
     /** The next slot is updated as soon as the previous one is serving, ignoring the delay. */
@@ -228,7 +232,7 @@ public enum PlantedBug {
                     spec,
                     AlteredRecords.pace(spec.update(), false, true),
                     AlteredRecords.pace(spec.rollback(), false, true),
-                    spec.pace());
+                    spec.timings());
         }
     },
     /** Start-first stops the old task of a slot as soon as the new one can be started. */
@@ -239,7 +243,7 @@ public enum PlantedBug {
                     spec,
                     AlteredRecords.stopFirst(spec.update()),
                     AlteredRecords.stopFirst(spec.rollback()),
-                    spec.pace());
+                    spec.timings());
         }
     },
     /** A pause lasts only until the next tick looks for outdated slots. */
@@ -298,7 +302,7 @@ public enum PlantedBug {
     DEPENDENCIES_FORGOTTEN {
         @Override
         ServiceSpec seen(ServiceSpec spec) {
-            return AlteredRecords.with(spec, spec.update(), spec.rollback(), spec.pace(), Optional.empty());
+            return AlteredRecords.with(spec, spec.update(), spec.rollback(), spec.timings(), Optional.empty());
         }
     },
     /** A stack rollback restores only the service that failed. */

@@ -1,8 +1,8 @@
 package io.stackctl.simulation.engine;
 
-import io.stackctl.cluster.Birth;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.CreationOrder;
 import io.stackctl.cluster.Network;
 import io.stackctl.cluster.NetworkId;
 import io.stackctl.cluster.Progress;
@@ -201,7 +201,7 @@ public final class Requests {
         var rolling = new Progress.Rolling(
                 Progress.Direction.BACK,
                 world.now,
-                new Birth(world.state.revision().next(), 0),
+                new CreationOrder(world.state.revision().next(), 0),
                 Optional.of(new RolloutCause.Unrecognized("asked for", false)),
                 slots(spec));
         world.leader.request(new Change.PutService(service.back(before, rolling, world.now)));
@@ -294,7 +294,7 @@ public final class Requests {
     }
 
     private Progress rolling(ServiceSpec spec) {
-        var born = new Birth(world.state.revision().next(), 0);
+        var born = new CreationOrder(world.state.revision().next(), 0);
         return new Progress.Rolling(Progress.Direction.FORWARD, world.now, born, Optional.empty(), slots(spec));
     }
 

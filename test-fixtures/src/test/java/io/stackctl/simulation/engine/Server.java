@@ -8,8 +8,8 @@ import io.stackctl.node.agent.task.ListeningPortCheck;
 import io.stackctl.spec.PortSpec;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.project.SharedNamespaces;
+import io.stackctl.view.DesiredNodeState;
 import io.stackctl.view.Frontend;
-import io.stackctl.view.NodePicture;
 import io.stackctl.view.TaskAssignment;
 import java.time.Duration;
 import java.time.Instant;
@@ -88,7 +88,7 @@ final class Server {
     }
 
     void check() {
-        NodePicture applied = agent.applied.orElseThrow();
+        DesiredNodeState applied = agent.applied.orElseThrow();
         TaskAssignment task = applied.tasks().get(key);
         if (task == null || hasEnded()) {
             return;
@@ -159,7 +159,7 @@ final class Server {
         return agent.applied.map(applied -> applied.tasks().get(key)).map(TaskAssignment::spec);
     }
 
-    private Set<Integer> routedPorts(NodePicture applied) {
+    private Set<Integer> routedPorts(DesiredNodeState applied) {
         return applied.frontends().stream()
                 .filter(frontend -> frontend.protocol() == PortSpec.Protocol.TCP)
                 .flatMap(frontend -> frontend.backends().stream())

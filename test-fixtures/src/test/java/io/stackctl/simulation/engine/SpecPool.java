@@ -79,7 +79,7 @@ public final class SpecPool {
                 .restart(restart(mode))
                 .update(rollout(mode))
                 .rollback(rollout(mode))
-                .pace(Duration.ofMillis(500L * random.nextInt(4)), Duration.ofSeconds(60));
+                .timings(Duration.ofMillis(500L * random.nextInt(4)), Duration.ofSeconds(60));
         if (!networks.isEmpty() && random.nextInt(3) > 0) {
             builder.on(networks.get(random.nextInt(networks.size())));
         }
@@ -215,7 +215,7 @@ public final class SpecPool {
                 on,
                 spec.ports(),
                 paths.nextInt(4) == 0 ? EndpointMode.DNSRR : EndpointMode.VIP,
-                spec.pace(),
+                spec.timings(),
                 spec.dependencies(),
                 spec.forceUpdate(),
                 spec.preDeploy(),

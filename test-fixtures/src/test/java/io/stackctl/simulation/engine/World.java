@@ -20,7 +20,7 @@ import io.stackctl.simulation.invariant.Invariant;
 import io.stackctl.simulation.invariant.Invariants;
 import io.stackctl.simulation.invariant.Violation;
 import io.stackctl.spec.Ipv4Address;
-import io.stackctl.view.Pictures;
+import io.stackctl.view.DesiredNodeStates;
 import io.stackctl.view.ViewGuard;
 import java.time.Duration;
 import java.time.Instant;
@@ -75,7 +75,7 @@ public final class World {
     private ClusterState listed = ClusterState.EMPTY;
     private int scheduled;
     /** Present once ports are observed. */
-    Optional<Pictures> nodeStates = Optional.empty();
+    Optional<DesiredNodeStates> nodeStates = Optional.empty();
 
     private final Optional<PlantedBug> bug;
 
@@ -111,7 +111,7 @@ public final class World {
      * {@link Client} can send requests. This is optional, because computing the desired node states is slow.
      */
     public void observePorts() {
-        nodeStates = Optional.of(Pictures.of(state));
+        nodeStates = Optional.of(DesiredNodeStates.of(state));
     }
 
     /** Lets the leader process pending requests, then advances the time. */

@@ -9,7 +9,7 @@ import io.stackctl.node.control.session.FirstAssignments;
 import io.stackctl.simulation.engine.World;
 import io.stackctl.simulation.operator.Handlers;
 import io.stackctl.simulation.operator.ServiceFile;
-import io.stackctl.view.Pictures;
+import io.stackctl.view.DesiredNodeStates;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -43,7 +43,8 @@ public final class AssignmentsComplete implements Invariant {
         if ((!isPrivate && spec.container().secrets().isEmpty()) || !checked.add(task.key())) {
             return;
         }
-        var message = FirstAssignments.of(Pictures.of(world.state), task.node().orElseThrow());
+        var message = FirstAssignments.of(
+                DesiredNodeStates.of(world.state), task.node().orElseThrow());
         boolean sent = message.getLoginsList().stream()
                 .anyMatch(login -> login.getServiceId().equals(task.service().value())
                         && login.getLogin().equals(Handlers.CREDENTIALS));

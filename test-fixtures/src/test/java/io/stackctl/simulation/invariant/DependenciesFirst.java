@@ -121,7 +121,7 @@ final class DependenciesFirst implements Invariant {
                         || task.phase() == Phase.STARTING
                         || task.phase() == Phase.RUNNING
                         || task.status().runningSince().isPresent();
-            case HEALTHY -> done || (task.phase() == Phase.RUNNING && task.serving() instanceof Serving.In);
+            case HEALTHY -> done || (task.phase() == Phase.RUNNING && task.serving() instanceof Serving.InRotation);
             // The completion of an older version does not count for the current one.
             case COMPLETED -> done && state.spec(service).keepsTasksOf(state.spec(task.spec()));
         };

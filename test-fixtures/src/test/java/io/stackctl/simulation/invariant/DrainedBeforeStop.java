@@ -23,9 +23,9 @@ final class DrainedBeforeStop implements Invariant {
         }
         var was = before.get();
         switch (was.serving()) {
-            case Serving.In _ ->
+            case Serving.InRotation _ ->
                 Violation.unless(
-                        is.serving() instanceof Serving.In || is.serving() instanceof Serving.Leaving,
+                        is.serving() instanceof Serving.InRotation || is.serving() instanceof Serving.Leaving,
                         "%s removed a task from load balancing in one step: %s",
                         who,
                         is);
@@ -41,11 +41,12 @@ final class DrainedBeforeStop implements Invariant {
                         "%s cut the drain period short: %s",
                         who,
                         is);
-            case Serving.Pending _, Serving.Out _ -> {}
+            case Serving.Pending _, Serving.OutOfRotation _ -> {}
         }
         boolean stops =
                 was.desired().compareTo(Desired.SHUTDOWN) < 0 && is.desired().compareTo(Desired.SHUTDOWN) >= 0;
-        Violation.unless(!stops || is.serving() instanceof Serving.Out, "%s stops a task that serves: %s", who, is);
+        Violation.unless(
+                !stops || is.serving() instanceof Serving.OutOfRotation, "%s stops a task that serves: %s", who, is);
     }
 
     private static boolean followed(World world, ClusterState state, Revision revision) {

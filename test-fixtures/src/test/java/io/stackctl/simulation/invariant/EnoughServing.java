@@ -85,7 +85,7 @@ final class EnoughServing implements Invariant {
             boolean in = agent.view
                     .tasks()
                     .get(task.key())
-                    .filter(seen -> seen.serving() instanceof Serving.In)
+                    .filter(seen -> seen.serving() instanceof Serving.InRotation)
                     .isPresent();
             if (!in) {
                 return false;

@@ -40,7 +40,7 @@ public final class EventuallyConverges implements Invariant {
         int serving = 0;
         int excused = 0;
         for (var task : world.state.tasks().of(service.id())) {
-            if (task.occupiesSlot() && task.serving() instanceof Serving.In && task.phase() == Phase.RUNNING) {
+            if (task.occupiesSlot() && task.serving() instanceof Serving.InRotation && task.phase() == Phase.RUNNING) {
                 serving++;
             } else if (task.occupiesSlot() && task.alive()) {
                 excused++; // The task is pending for a reason, or is waiting for its next attempt.

@@ -62,8 +62,9 @@ public final class FailingVersionStopsNothing implements Invariant {
                 .filter(task -> task.slot().equals(next.slot()))
                 .toList();
         boolean worked = earlier.stream()
-                .anyMatch(task ->
-                        task.serving() instanceof Serving.In && task.attempts().total() == 0 && isRunning(world, task));
+                .anyMatch(task -> task.serving() instanceof Serving.InRotation
+                        && task.attempts().total() == 0
+                        && isRunning(world, task));
         if (!earlier.isEmpty() && !worked) {
             replacedWhileBroken.add(replacement);
         }
@@ -82,7 +83,7 @@ public final class FailingVersionStopsNothing implements Invariant {
                 && leaving.end() == Desired.SHUTDOWN
                 && before.tasks()
                         .get(task.key())
-                        .filter(was -> was.serving() instanceof Serving.In)
+                        .filter(was -> was.serving() instanceof Serving.InRotation)
                         .isPresent();
     }
 
@@ -98,7 +99,7 @@ public final class FailingVersionStopsNothing implements Invariant {
             return;
         }
         boolean othersServe =
-                state.tasks().of(service.id()).values().anyMatch(task -> task.serving() instanceof Serving.In);
+                state.tasks().of(service.id()).values().anyMatch(task -> task.serving() instanceof Serving.InRotation);
         for (Task other : before.tasks().of(service.id())) {
             boolean failed = other.phase() == Phase.FAILED
                     && other.desired() == Desired.SHUTDOWN

@@ -9,7 +9,7 @@ import io.stackctl.problem.ProblemKind;
 import io.stackctl.problem.Problems;
 import io.stackctl.rollout.IgnoredFailures;
 import io.stackctl.rollout.Migrations;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import io.stackctl.simulation.engine.World;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.Restart;
@@ -88,7 +88,7 @@ public final class OutagesAreReported implements Invariant {
     }
 
     private static boolean serves(World world, Task task) {
-        return task.serving() instanceof Serving.In
+        return task.serving() instanceof Serving.InRotation
                 && task.alive()
                 && !task.status().unhealthy()
                 && !task.status().processExited()
@@ -103,8 +103,8 @@ public final class OutagesAreReported implements Invariant {
     /** A migration is never down, so its failure is reported as another kind of problem. */
     private static boolean hasFailedAsMigration(World world, Service service, List<Task> tasks) {
         return Migrations.isMigration(world.state, service)
-                && Place.all(tasks).stream()
-                        .flatMap(place -> place.finalAttempt().stream())
+                && SlotTasks.all(tasks).stream()
+                        .flatMap(slotTasks -> slotTasks.finalAttempt().stream())
                         .anyMatch(task -> task.phase().failure() && !IgnoredFailures.isMarked(task));
     }
 

@@ -39,7 +39,7 @@ final class PausedStays implements Invariant {
                 Violation.unless(
                         task.isPresent()
                                 && !task.get().isTerminating()
-                                && task.get().serving() instanceof Serving.In,
+                                && task.get().serving() instanceof Serving.InRotation,
                         "%s is paused, but replaces a task: %s",
                         service.name(),
                         task);
@@ -59,7 +59,10 @@ final class PausedStays implements Invariant {
     private static SortedSet<TaskKey> serving(World world, Service service) {
         var serving = new TreeSet<TaskKey>();
         for (var task : world.state.tasks().of(service.id())) {
-            if (task.alive() && !task.isTerminating() && task.serving() instanceof Serving.In && works(world, task)) {
+            if (task.alive()
+                    && !task.isTerminating()
+                    && task.serving() instanceof Serving.InRotation
+                    && works(world, task)) {
                 serving.add(task.key());
             }
         }

@@ -13,7 +13,7 @@ import io.stackctl.plan.PlanStep;
 import io.stackctl.plan.StackPlan;
 import io.stackctl.report.Verdict;
 import io.stackctl.schedule.Constraints;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import io.stackctl.simulation.engine.FaultRates;
 import io.stackctl.simulation.engine.World;
 import io.stackctl.spec.ServiceSpec;
@@ -102,11 +102,11 @@ public final class PlanHappens implements Invariant {
 
     private static Map<Slot, Task> tasksBySlot(ClusterState state, Service service) {
         Map<Slot, Task> tasks = new TreeMap<>();
-        for (Place place : Place.all(state.tasks().of(service.id()))) {
-            place.occupants().stream()
+        for (SlotTasks slotTasks : SlotTasks.all(state.tasks().of(service.id()))) {
+            slotTasks.occupants().stream()
                     .findFirst()
-                    .or(place::finalAttempt)
-                    .ifPresent(task -> tasks.put(place.slot(), task));
+                    .or(slotTasks::finalAttempt)
+                    .ifPresent(task -> tasks.put(slotTasks.slot(), task));
         }
         return tasks;
     }

@@ -112,7 +112,7 @@ public final class ProjectOrderKept implements Invariant {
                 .anyMatch(task -> task.phase() == Phase.COMPLETE
                         || switch (condition) {
                             case STARTED -> task.phase().compareTo(Phase.STARTING) >= 0;
-                            case HEALTHY -> task.serving() instanceof Serving.In;
+                            case HEALTHY -> task.serving() instanceof Serving.InRotation;
                             case COMPLETED -> false;
                         });
     }

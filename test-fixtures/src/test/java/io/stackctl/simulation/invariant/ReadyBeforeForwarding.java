@@ -13,7 +13,7 @@ final class ReadyBeforeForwarding implements Invariant {
     public void changed(World world, String who, ClusterState state, Optional<Task> before, Task is) {
         boolean enters = before.isPresent()
                 && before.get().serving() instanceof Serving.Pending
-                && is.serving() instanceof Serving.In;
+                && is.serving() instanceof Serving.InRotation;
         boolean published = state.services()
                 .get(is.service())
                 .map(service -> !service.transit().isEmpty())

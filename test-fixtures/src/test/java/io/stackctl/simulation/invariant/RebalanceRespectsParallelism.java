@@ -33,7 +33,7 @@ final class RebalanceRespectsParallelism implements Invariant {
             if (task.occupiesSlot() && task.alive() && !UpdateRespectsParallelism.foundNoNode(task)) {
                 staying.merge(task.slot(), 1, Integer::sum);
                 if (task.moving()
-                        && task.serving() instanceof Serving.In
+                        && task.serving() instanceof Serving.InRotation
                         && !task.node().map(world::down).orElse(true)) {
                     leaving.add(task.slot());
                 }

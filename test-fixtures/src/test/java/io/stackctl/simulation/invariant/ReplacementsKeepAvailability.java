@@ -73,7 +73,8 @@ public final class ReplacementsKeepAvailability implements Invariant {
     }
 
     private boolean isOverdue(World world, Task task) {
-        return !world.now.isBefore(task.createdAt().plus(history.spec().pace().progressDeadline()));
+        return !world.now.isBefore(
+                task.createdAt().plus(history.spec().timings().progressDeadline()));
     }
 
     /** The failures of another version do not count, because the new one may be their fix. */

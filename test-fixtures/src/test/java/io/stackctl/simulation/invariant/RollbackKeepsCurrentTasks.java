@@ -25,7 +25,7 @@ final class RollbackKeepsCurrentTasks implements Invariant {
         }
         right.clear();
         for (var task : world.tasks()) {
-            if (task.serving() instanceof Serving.In && task.occupiesSlot() && isRight(world, task)) {
+            if (task.serving() instanceof Serving.InRotation && task.occupiesSlot() && isRight(world, task)) {
                 right.add(task.key());
             }
         }

@@ -13,7 +13,7 @@ import io.stackctl.cluster.VisibleState;
 import io.stackctl.simulation.engine.World;
 import io.stackctl.simulation.operator.ScopedClient;
 import io.stackctl.spec.Ipv4Address;
-import io.stackctl.view.Pictures;
+import io.stackctl.view.DesiredNodeStates;
 import io.stackctl.volume.VolumeMount;
 import java.util.List;
 import java.util.Set;
@@ -91,12 +91,12 @@ public final class ScopeHolds implements Invariant {
                                 .flatMap(task -> task.addresses().stream())
                                 .map(TaskAddress::address)))
                 .toList();
-        var nodeStates = Pictures.of(state);
+        var nodeStates = DesiredNodeStates.of(state);
         state.nodes().keys().forEach(node -> checkNames(nodeStates, node, ofClients));
     }
 
-    private static void checkNames(Pictures nodeStates, NodeId node, List<Ipv4Address> ofClients) {
-        nodeStates.picture(node).zones().forEach((network, zone) -> {
+    private static void checkNames(DesiredNodeStates nodeStates, NodeId node, List<Ipv4Address> ofClients) {
+        nodeStates.desiredState(node).zones().forEach((network, zone) -> {
             for (var service : nodeStates.names().get(network).stream()
                     .flatMap(names -> names.keys())
                     .toList()) {

@@ -130,7 +130,7 @@ public final class ServiceHistory implements Invariant {
     }
 
     static boolean serves(Task task) {
-        return task.alive() && task.serving() instanceof Serving.In;
+        return task.alive() && task.serving() instanceof Serving.InRotation;
     }
 
     static boolean isWanted(Task task) {

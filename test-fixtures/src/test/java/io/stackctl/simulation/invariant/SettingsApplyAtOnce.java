@@ -31,7 +31,7 @@ public final class SettingsApplyAtOnce implements Invariant {
         for (Task task : history.tasks()) {
             if (task.serving() instanceof Serving.Draining draining
                     && history.became(task, it -> it.serving() instanceof Serving.Draining)) {
-                Duration drain = history.spec().pace().drain();
+                Duration drain = history.spec().timings().drain();
                 Violation.unless(
                         draining.until().equals(world.now.plus(drain)),
                         "slot %s does not drain for %s %s",
@@ -86,7 +86,7 @@ public final class SettingsApplyAtOnce implements Invariant {
 
     /** Whether a task holds nothing that its replacement may need. */
     private static boolean canOverlap(ServiceSpec spec) {
-        return spec.pace().lease().isEmpty()
+        return spec.timings().lease().isEmpty()
                 && spec.container().mounts().isEmpty()
                 && spec.placement().maxReplicasPerNode() == 0
                 && spec.resources().reservation().memoryBytes() == 0

@@ -10,7 +10,7 @@ public final class SurvivorsWriteNothing implements Invariant {
         for (var agent : world.agents.values()) {
             for (var spec : agent.engine.survivors) {
                 Violation.unless(
-                        spec.pace().lease().isEmpty()
+                        spec.timings().lease().isEmpty()
                                 && spec.container().mounts().stream()
                                         .noneMatch(mount -> mount instanceof MountSpec.Volume && !mount.readOnly()),
                         "a task of %s has ended on %s, but its container may still write",

@@ -55,6 +55,6 @@ public final class WaitsEnd implements Invariant {
     }
 
     private static boolean comesUp(Task task) {
-        return task.occupiesSlot() && task.alive() && !(task.serving() instanceof Serving.In);
+        return task.occupiesSlot() && task.alive() && !(task.serving() instanceof Serving.InRotation);
     }
 }

@@ -114,7 +114,7 @@ public final class EditScenario {
                 .restart(new Restart(Restart.Condition.ANY, Duration.ofSeconds(2), 0, Duration.ZERO))
                 .update(rollout)
                 .rollback(rollout)
-                .pace(Duration.ZERO, Duration.ofSeconds(60))
+                .timings(Duration.ZERO, Duration.ofSeconds(60))
                 .build();
     }
 
@@ -241,7 +241,7 @@ public final class EditScenario {
     private static <T> Optional<T> read(ServiceSpec spec, Supplier<T> request) {
         boolean startsFirst = spec.update().order() == Rollout.Order.START_FIRST
                 || spec.rollback().order() == Rollout.Order.START_FIRST;
-        if (!startsFirst || spec.pace().lease().isEmpty()) {
+        if (!startsFirst || spec.timings().lease().isEmpty()) {
             return Optional.of(request.get());
         }
         assertThatThrownBy(request::get).hasCauseInstanceOf(DecodeException.class);

@@ -10,7 +10,7 @@ public final class EditScript {
 
     /** Drawn more often, because most other fields have the same effect: they replace the container. */
     private static final List<String> POLICIES = ALL_FIELDS.stream()
-            .filter(path -> path.matches("(restart|update|rollback)\\..*|pace.drain"))
+            .filter(path -> path.matches("(restart|update|rollback)\\..*|timings.drain"))
             .toList();
 
     private static final List<String> PLACEMENT = List.of(
@@ -53,7 +53,7 @@ public final class EditScript {
             add("set mode.ReplicatedJob.completions 1");
         }
         if (random.nextInt(4) == 0) {
-            add("set pace.progressDeadline 600s");
+            add("set timings.progressDeadline 600s");
         }
         if (random.nextInt(8) == 0) {
             add("set " + assignment(VOLUME));

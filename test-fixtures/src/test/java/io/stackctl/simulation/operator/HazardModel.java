@@ -210,7 +210,7 @@ record HazardModel(World world, ClusterState before, List<ServiceSpec> requested
     private static boolean startsFirst(ServiceSpec spec) {
         return !spec.mode().job()
                 && spec.update().order() == Rollout.Order.START_FIRST
-                && spec.pace().lease().isEmpty();
+                && spec.timings().lease().isEmpty();
     }
 
     private static int replicas(ServiceSpec spec) {

@@ -175,10 +175,10 @@ public record ListenerEdit(
     }
 
     private ServiceSpec settings() {
-        ServiceSpec spec = SpecFields.with(baseline.spec(), "pace.progressDeadline", progressDeadline());
+        ServiceSpec spec = SpecFields.with(baseline.spec(), "timings.progressDeadline", progressDeadline());
         if (extra.opensOnDemand() && !dropsExtra) {
             // The port then opens in the first new task before the last one starts. An update delay would hide a wait.
-            spec = SpecFields.with(spec, "pace.drain", Images.DEMAND_DELAY.dividedBy(2));
+            spec = SpecFields.with(spec, "timings.drain", Images.DEMAND_DELAY.dividedBy(2));
         }
         return layout == Layout.SIDECAR_AND_OVERLAPPING_OWNERS
                 ? EditCase.apply(spec, EditCase.parse("update.order START_FIRST"))

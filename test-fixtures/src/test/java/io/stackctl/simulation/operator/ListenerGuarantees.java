@@ -103,7 +103,7 @@ public final class ListenerGuarantees {
         Rollout update = deploy.to().update();
         int batches = Math.ceilDiv(ObservedRollout.running(deploy.before()).size(), update.parallelism());
         Duration perService = REPLACEMENT
-                .plus(deploy.to().pace().drain())
+                .plus(deploy.to().timings().drain())
                 .multipliedBy(batches)
                 .plus(update.delay().multipliedBy(batches - 1L))
                 .plus(update.monitor());

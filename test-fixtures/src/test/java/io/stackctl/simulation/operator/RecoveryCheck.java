@@ -158,7 +158,7 @@ record RecoveryCheck(World world, Operator operator, SplittableRandom random) {
                                 .tasks()
                                 .of(service.id())
                                 .values()
-                                .filter(task -> task.serving() instanceof Serving.In
+                                .filter(task -> task.serving() instanceof Serving.InRotation
                                         && world.state.spec(service).schedule().isEmpty())
                                 .allMatch(task ->
                                         image(world.state.spec(task.spec())).equals(image(world.state.spec(service)))));

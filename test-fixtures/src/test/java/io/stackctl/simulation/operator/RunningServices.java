@@ -2,7 +2,7 @@ package io.stackctl.simulation.operator;
 
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import io.stackctl.simulation.engine.World;
 import io.stackctl.simulation.invariant.Violation;
 import io.stackctl.spec.Mode;
@@ -57,12 +57,14 @@ record RunningServices(World world, String stack) {
         if (!ProjectLifecycle.applies(spec) || service.stopped() || spec.mode().onEachNode()) {
             return;
         }
-        for (var place : Place.all(world.state.tasks().of(service.id()))) {
+        for (var slotTasks : SlotTasks.all(world.state.tasks().of(service.id()))) {
             Violation.unless(
-                    !place.endedBy(deploy.minusMillis(1)), "exit code 0, but %s did not start again", service.name());
+                    !slotTasks.endedBy(deploy.minusMillis(1)),
+                    "exit code 0, but %s did not start again",
+                    service.name());
             Violation.unless(
                     !ProjectLifecycle.isOneShot(spec)
-                            || place.occupants().stream().noneMatch(Task::alive),
+                            || slotTasks.occupants().stream().noneMatch(Task::alive),
                     "exit code 0, but %s has not completed",
                     service.name());
         }

@@ -195,7 +195,7 @@ public final class ScopedClient {
                 spec.networks(),
                 spec.ports(),
                 spec.endpointMode(),
-                spec.pace(),
+                spec.timings(),
                 spec.dependencies(),
                 0);
     }

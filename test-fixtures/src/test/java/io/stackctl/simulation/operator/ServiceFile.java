@@ -166,7 +166,7 @@ public final class ServiceFile {
                         Duration.ZERO))
                 .update(rollout(rollsBack ? Rollout.OnFailure.ROLLBACK : Rollout.OnFailure.PAUSE))
                 .rollback(rollout(Rollout.OnFailure.PAUSE))
-                .pace(Duration.ZERO, defaultDeadline ? Defaults.PROGRESS_DEADLINE : Duration.ofSeconds(30))
+                .timings(Duration.ZERO, defaultDeadline ? Defaults.PROGRESS_DEADLINE : Duration.ofSeconds(30))
                 .on(stack + "_default");
         if (Images.stopsSlowly(Images.name(image))) {
             builder.stopGrace(Duration.ofHours(1));
@@ -311,7 +311,7 @@ public final class ServiceFile {
                 spec.networks(),
                 spec.ports(),
                 spec.endpointMode(),
-                spec.pace(),
+                spec.timings(),
                 spec.dependencies(),
                 0,
                 preDeploy.isEmpty() ? List.of() : List.of(Images.COMMAND, preDeploy),

@@ -3,6 +3,7 @@ package io.stackctl.simulation.operator;
 import io.stackctl.simulation.engine.EveryMinute;
 import io.stackctl.simulation.engine.Images;
 import io.stackctl.spec.Constraint;
+import io.stackctl.spec.ContainerDns;
 import io.stackctl.spec.ContainerSpec;
 import io.stackctl.spec.DeviceRequest;
 import io.stackctl.spec.EndpointMode;
@@ -15,7 +16,6 @@ import io.stackctl.spec.Lease;
 import io.stackctl.spec.LogDriver;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.MountSpec;
-import io.stackctl.spec.Naming;
 import io.stackctl.spec.NetworkAttachment;
 import io.stackctl.spec.NodeAccess;
 import io.stackctl.spec.Platform;
@@ -46,7 +46,7 @@ final class SpecValues {
             new Mode.Replicated(3),
             new Mode.ReplicatedJob(1, 2),
             new Hooks.Hook(List.of("true"), NONE, NONE, NONE, List.of(), false),
-            new Naming.Host("host", "192.0.2.1"),
+            new ContainerDns.Host("host", "192.0.2.1"),
             new MountSpec.Bind("/host", "/data", true, NONE, false),
             new MountSpec.Volume(Optional.of("a_data"), "/data", false, false, NONE, EMPTY, Optional.empty()),
             new MountSpec.Driver("local", EMPTY),
@@ -149,10 +149,10 @@ final class SpecValues {
         add("{update,rollback}.order", List.of(Rollout.Order.values()));
         add("update.onFailure", List.of(Rollout.OnFailure.values()));
         add("rollback.onFailure", List.of(Rollout.OnFailure.PAUSE, Rollout.OnFailure.CONTINUE));
-        add("pace.drain", seconds(0, 1, 4));
-        add("pace.progressDeadline", seconds(30, 60, 600));
-        add("pace.lease", optional(sample(Lease.class)));
-        add("pace.lease.time", seconds(30, 60));
+        add("timings.drain", seconds(0, 1, 4));
+        add("timings.progressDeadline", seconds(30, 60, 600));
+        add("timings.lease", optional(sample(Lease.class)));
+        add("timings.lease.time", seconds(30, 60));
         add("placement.constraints", list(sample(Constraint.class)));
         add("placement.constraints.key", List.of("node.labels." + ZONE, "node.labels.rack"));
         add("placement.constraints.operator", List.of(Constraint.Operator.values()));
@@ -209,12 +209,12 @@ final class SpecValues {
         add("container.command.{entrypoint,arguments,groups}", list("one"));
         addFlags("container.command.{tty,openStdin}");
         add("container.command.init", optional(true));
-        add("container.naming.{hostname,domain}", optional("one"));
-        add("container.naming.hosts", list(sample(Naming.Host.class)));
-        add("container.naming.hosts.name", List.of("one", "two"));
-        add("container.naming.hosts.address", List.of("192.0.2.1", "192.0.2.2"));
-        add("container.naming.servers", list("192.0.2.1"));
-        add("container.naming.{search,options}", list("one"));
+        add("container.dns.{hostname,domain}", optional("one"));
+        add("container.dns.hosts", list(sample(ContainerDns.Host.class)));
+        add("container.dns.hosts.name", List.of("one", "two"));
+        add("container.dns.hosts.address", List.of("192.0.2.1", "192.0.2.2"));
+        add("container.dns.servers", list("192.0.2.1"));
+        add("container.dns.{search,options}", list("one"));
         add("container.healthcheck", optional(sample(Healthcheck.class)));
         add("container.healthcheck.test", list("NONE"));
         add("container.healthcheck.{interval,timeout,startPeriod,startInterval}", optional(Duration.ofSeconds(1)));

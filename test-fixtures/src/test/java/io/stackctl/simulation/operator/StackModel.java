@@ -142,7 +142,7 @@ public final class StackModel implements Invariant {
     /** A service that the file no longer names follows the new release, which keeps it as it is and may roll it back. */
     private void adoptLeftovers(StackPlan plan) {
         for (var step : plan.steps()) {
-            if (step instanceof PlanStep.Keep(var subject, var reason) && reason == PlanStep.Keep.Reason.LEFT_FILE) {
+            if (step instanceof PlanStep.Keep(var subject, var reason) && reason == PlanStep.Keep.Reason.NOT_IN_FILES) {
                 manual.override(subject.name());
             }
         }

@@ -69,7 +69,7 @@ record UnavoidableOutages(ObservedRollout rollout) {
     }
 
     private static boolean needsPlaceOfOldTask(ServiceSpec spec) {
-        return spec.pace().lease().isPresent()
+        return spec.timings().lease().isPresent()
                 || hasHostPort(spec)
                 || spec.networks().stream()
                         .anyMatch(network -> network.address().isPresent())

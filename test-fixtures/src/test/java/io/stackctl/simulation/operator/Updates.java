@@ -1,6 +1,6 @@
 package io.stackctl.simulation.operator;
 
-import io.stackctl.cluster.Birth;
+import io.stackctl.cluster.CreationOrder;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.StackRevision;
@@ -24,7 +24,7 @@ public final class Updates {
     private final World world;
     private final Requests requests;
     private final SpecPool specs;
-    private final Set<Birth> met = new HashSet<>();
+    private final Set<CreationOrder> met = new HashSet<>();
     private final int moves;
 
     public Updates(World world, Requests requests, SpecPool specs) {

@@ -153,7 +153,7 @@ class AvailabilityBudgetTest {
         steps.accepted(new OperatorCommand.Scale("a", "web", 1));
         steps.scenario.comesToRest();
         assertThat(steps.world.tasks())
-                .filteredOn(task -> task.serving() instanceof Serving.In)
+                .filteredOn(task -> task.serving() instanceof Serving.InRotation)
                 .hasSize(1);
     }
 
@@ -250,7 +250,7 @@ class AvailabilityBudgetTest {
 
         deploy(
                 firstDeploy ? OnFailure.PAUSE : OnFailure.KEEP,
-                web("late:2").pace(Duration.ZERO, Defaults.PROGRESS_DEADLINE),
+                web("late:2").timings(Duration.ZERO, Defaults.PROGRESS_DEADLINE),
                 worker("good:1").update(outlastsFirstCrash));
         world.settle(Duration.ofSeconds(30));
 
@@ -286,7 +286,7 @@ class AvailabilityBudgetTest {
                 .image(image)
                 .update(rollout)
                 .rollback(rollout)
-                .pace(Duration.ZERO, Duration.ofMinutes(1));
+                .timings(Duration.ZERO, Duration.ofMinutes(1));
     }
 
     private void deploy(OnFailure onFailure, SpecBuilder... services) {
@@ -316,7 +316,7 @@ class AvailabilityBudgetTest {
 
     private List<Task> servingTasks(String image) {
         return world.tasks().stream()
-                .filter(task -> task.serving() instanceof Serving.In
+                .filter(task -> task.serving() instanceof Serving.InRotation
                         && world.state.spec(task.spec()).container().image().equals(image))
                 .toList();
     }

@@ -156,7 +156,7 @@ class CanaryTest {
                 .tasks()
                 .of(web().id())
                 .values()
-                .filter(task -> task.occupiesSlot() && task.serving() instanceof Serving.In)
+                .filter(task -> task.occupiesSlot() && task.serving() instanceof Serving.InRotation)
                 .filter(task ->
                         world.state.spec(task.spec()).container().image().equals(image))
                 .map(task -> task.id())

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import io.stackctl.cli.binds.ProjectBinds;
 import io.stackctl.cli.compose.ProjectSpecs;
+import io.stackctl.compose.ComposeDialect;
 import io.stackctl.compose.ComposeLoader;
 import io.stackctl.compose.Environment;
 import io.stackctl.compose.Files;
-import io.stackctl.compose.Reading;
 import io.stackctl.convert.StackConverter;
 import io.stackctl.diagnostic.Diagnostic;
 import io.stackctl.wire.SpecCodec;
@@ -23,18 +23,18 @@ import java.util.Map;
 
 /** A compose file and the directory that it refers to, which together make a deploy request. */
 record ComposeDirectory(Path directory, String text) implements Files {
-    ComposeLoader.Loaded load(Reading reading) {
+    ComposeLoader.Loaded load(ComposeDialect dialect) {
         return ComposeLoader.load(
-                List.of(STANDARD_INPUT), Environment.of(Map.of("A", "a", "B", "b", "EMPTY", "")), this, reading);
+                List.of(STANDARD_INPUT), Environment.of(Map.of("A", "a", "B", "b", "EMPTY", "")), this, dialect);
     }
 
-    DeployRequest.Builder request(String stack, Reading reading) {
-        var loaded = load(reading);
+    DeployRequest.Builder request(String stack, ComposeDialect dialect) {
+        var loaded = load(dialect);
         assertThat(loaded.diagnostics().errors())
                 .extracting(Diagnostic::message)
                 .isEmpty();
         var file = loaded.file().orElseThrow();
-        var converted = StackConverter.convert(stack, file, this, reading);
+        var converted = StackConverter.convert(stack, file, this, dialect);
         assertThat(converted.diagnostics().errors())
                 .extracting(Diagnostic::message)
                 .isEmpty();
@@ -42,7 +42,7 @@ record ComposeDirectory(Path directory, String text) implements Files {
         assertThat(binds.diagnostics().errors()).extracting(Diagnostic::message).isEmpty();
         var spec = binds.stack().orElseThrow();
         var request = DeployRequest.newBuilder()
-                .setStack(SpecCodec.toMessage(reading == Reading.PROJECT ? ProjectSpecs.complete(spec) : spec))
+                .setStack(SpecCodec.toMessage(dialect == ComposeDialect.PROJECT ? ProjectSpecs.complete(spec) : spec))
                 .setResolveImage(ResolveImageMessage.RESOLVE_IMAGE_NEVER);
         converted.secrets().forEach(secret -> request.addSecretContents(content(secret.name(), secret.bytes())));
         converted.configs().forEach(config -> request.addConfigContents(content(config.name(), config.bytes())));

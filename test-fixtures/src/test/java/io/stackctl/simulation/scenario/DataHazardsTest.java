@@ -3,7 +3,7 @@ package io.stackctl.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.Node;
-import io.stackctl.compose.Reading;
+import io.stackctl.compose.ComposeDialect;
 import io.stackctl.fixtures.NodeBuilder;
 import io.stackctl.node.control.api.RequestReader;
 import io.stackctl.node.control.request.NodeRequests;
@@ -47,7 +47,7 @@ class DataHazardsTest {
 
     private final World world = new World(0, new Coverage(), List.of(), false);
     private final Handlers handlers = new Handlers(world);
-    private Reading reading = Reading.STACKCTL;
+    private ComposeDialect dialect = ComposeDialect.STACKCTL;
 
     @TempDir
     private Path directory = Path.of("");
@@ -166,7 +166,7 @@ class DataHazardsTest {
 
     @Test
     void aProjectSharesItsVolumesAndRenewsAnonymousOnesOnRequest() {
-        reading = Reading.PROJECT;
+        dialect = ComposeDialect.PROJECT;
         addNode("n1");
         String scaled = "db: {image: good, volumes: ['data:/data', /anonymous], deploy: {replicas: 3}}";
         assertThat(tokens(scaled)).isEmpty();
@@ -205,7 +205,7 @@ class DataHazardsTest {
 
     private DeployRequest.Builder request(String services) {
         return new ComposeDirectory(directory, VOLUMES + "services: {" + services + "}")
-                .request("shop", reading)
+                .request("shop", dialect)
                 .setRequestId(handlers.id().value())
                 .setAllowPending(true)
                 .setPrune(true);

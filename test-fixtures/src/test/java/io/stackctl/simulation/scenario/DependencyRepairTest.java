@@ -351,7 +351,7 @@ class DependencyRepairTest {
     private void convergeAndCrash() {
         steps.begin(db("late:2"), OLD_WEB);
         await(() -> tasks("a_db").stream()
-                .anyMatch(task -> task.attempts().consecutive() >= 2 && task.serving() instanceof Serving.In));
+                .anyMatch(task -> task.attempts().consecutive() >= 2 && task.serving() instanceof Serving.InRotation));
         assertThat(revision().result()).isEqualTo(StackRevision.Result.SETTLED);
     }
 
@@ -410,7 +410,7 @@ class DependencyRepairTest {
 
     private List<String> servingImages(String name) {
         return tasks(name).stream()
-                .filter(task -> task.alive() && task.serving() instanceof Serving.In)
+                .filter(task -> task.alive() && task.serving() instanceof Serving.InRotation)
                 .map(task -> world.state.spec(task.spec()).container().image())
                 .toList();
     }

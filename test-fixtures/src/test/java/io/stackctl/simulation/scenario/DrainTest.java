@@ -34,7 +34,7 @@ class DrainTest {
                 .replicas(REPLICAS)
                 .image("good:1")
                 .update(rollout)
-                .pace(Duration.ZERO, Duration.ofMinutes(1))
+                .timings(Duration.ZERO, Duration.ofMinutes(1))
                 .build());
         requests.deployed();
         world.after(STEP, () -> {});
@@ -62,7 +62,7 @@ class DrainTest {
 
     private long serving() {
         return world.tasks().stream()
-                .filter(task -> task.alive() && task.serving() instanceof Serving.In)
+                .filter(task -> task.alive() && task.serving() instanceof Serving.InRotation)
                 .count();
     }
 

@@ -189,7 +189,7 @@ class DrainedServerTest {
 
         assertThat(live()).singleElement().satisfies(task -> {
             assertThat(task.id()).isNotIn(first.id(), second.id());
-            assertThat(task.serving()).isInstanceOf(Serving.In.class);
+            assertThat(task.serving()).isInstanceOf(Serving.InRotation.class);
         });
     }
 
@@ -230,7 +230,7 @@ class DrainedServerTest {
     private void assertMoved(Task first) {
         assertThat(live()).singleElement().satisfies(task -> {
             assertThat(task.node()).contains(otherNode(first));
-            assertThat(task.serving()).isInstanceOf(Serving.In.class);
+            assertThat(task.serving()).isInstanceOf(Serving.InRotation.class);
         });
     }
 

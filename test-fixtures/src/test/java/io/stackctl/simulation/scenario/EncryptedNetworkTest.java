@@ -30,7 +30,7 @@ class EncryptedNetworkTest {
                 .mode(mode)
                 .image("good:1")
                 .on(network)
-                .pace(Duration.ZERO, Duration.ofMinutes(1))
+                .timings(Duration.ZERO, Duration.ofMinutes(1))
                 .build());
         requests.deployed();
         run();

@@ -22,7 +22,7 @@ class EngineLossTest {
                 .deploy(SpecBuilder.service("web").replicas(1).image("good:1").build());
         cluster.requests().deployed();
         run(Duration.ofMinutes(1));
-        assertThat(only().serving()).isInstanceOf(Serving.In.class);
+        assertThat(only().serving()).isInstanceOf(Serving.InRotation.class);
 
         world.calm = false;
         var running = only();
@@ -31,7 +31,7 @@ class EngineLossTest {
         assertThat(only().phase()).isEqualTo(Phase.RUNNING);
 
         report(only().reporting(running.status()));
-        assertThat(only().serving()).isInstanceOf(Serving.In.class);
+        assertThat(only().serving()).isInstanceOf(Serving.InRotation.class);
     }
 
     private Task only() {

@@ -108,7 +108,7 @@ class FailureActionTest {
                 .image(image)
                 .update(rollout)
                 .rollback(rollout)
-                .pace(Duration.ZERO, Duration.ofMinutes(1));
+                .timings(Duration.ZERO, Duration.ofMinutes(1));
     }
 
     private Progress progress() {

@@ -2,7 +2,7 @@ package io.stackctl.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stackctl.compose.Reading;
+import io.stackctl.compose.ComposeDialect;
 import io.stackctl.plan.Planned;
 import io.stackctl.plan.Refusal;
 import io.stackctl.wire.proto.DeployRequest;
@@ -20,37 +20,37 @@ class GlobalConstraintTest {
 
     @ParameterizedTest
     @MethodSource("readings")
-    void aRunningServiceStopsOnlyOnPurpose(Reading reading) {
-        cluster.deploy(proxy("", reading));
-        assertUnplaceable(cluster.diff(proxy(NO_NODE, reading)));
+    void aRunningServiceStopsOnlyOnPurpose(ComposeDialect dialect) {
+        cluster.deploy(proxy("", dialect));
+        assertUnplaceable(cluster.diff(proxy(NO_NODE, dialect)));
 
-        cluster.deploy(proxy(NO_NODE, reading).setAllowPending(true));
-        assertThat(ComposeCluster.accepted(cluster.diff(proxy(NO_NODE, reading)))
+        cluster.deploy(proxy(NO_NODE, dialect).setAllowPending(true));
+        assertThat(ComposeCluster.accepted(cluster.diff(proxy(NO_NODE, dialect)))
                         .warnings())
                 .anyMatch(warning -> warning.contains("no node matches"));
     }
 
     @Test
     void aFirstDeployWarnsAndARollbackToItIsRefused() {
-        assertThat(ComposeCluster.accepted(cluster.diff(proxy(NO_NODE, Reading.STACKCTL)))
+        assertThat(ComposeCluster.accepted(cluster.diff(proxy(NO_NODE, ComposeDialect.STACKCTL)))
                         .warnings())
                 .contains("service demo_proxy runs no task, because no node matches its placement constraints");
-        cluster.deploy(proxy(NO_NODE, Reading.STACKCTL));
-        cluster.deploy(proxy("", Reading.STACKCTL));
+        cluster.deploy(proxy(NO_NODE, ComposeDialect.STACKCTL));
+        cluster.deploy(proxy("", ComposeDialect.STACKCTL));
 
         assertUnplaceable(cluster.rollBack("demo", 1));
     }
 
     @Test
     void aConstraintThatStillMatchesIsAccepted() {
-        cluster.deploy(proxy("", Reading.STACKCTL));
-        assertThat(ComposeCluster.accepted(cluster.diff(proxy("node.labels.edge != true", Reading.STACKCTL)))
+        cluster.deploy(proxy("", ComposeDialect.STACKCTL));
+        assertThat(ComposeCluster.accepted(cluster.diff(proxy("node.labels.edge != true", ComposeDialect.STACKCTL)))
                         .warnings())
                 .noneMatch(warning -> warning.contains("no node matches"));
     }
 
-    static List<Reading> readings() {
-        return List.of(Reading.STACKCTL, Reading.PROJECT);
+    static List<ComposeDialect> readings() {
+        return List.of(ComposeDialect.STACKCTL, ComposeDialect.PROJECT);
     }
 
     private static void assertUnplaceable(Planned planned) {
@@ -65,10 +65,10 @@ class GlobalConstraintTest {
                                 .contains("no node in the cluster can run", "node.labels.edge", "--allow-pending"));
     }
 
-    private static DeployRequest.Builder proxy(String constraint, Reading reading) {
+    private static DeployRequest.Builder proxy(String constraint, ComposeDialect dialect) {
         String file =
                 "services: {proxy: {image: good, restart: always, deploy: {mode: global, placement: {constraints: [%s]}}}}"
                         .formatted(constraint);
-        return new ComposeDirectory(Path.of("/srv/demo"), file).request("demo", reading);
+        return new ComposeDirectory(Path.of("/srv/demo"), file).request("demo", dialect);
     }
 }

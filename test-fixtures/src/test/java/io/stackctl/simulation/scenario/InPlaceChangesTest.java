@@ -20,10 +20,10 @@ import io.stackctl.simulation.operator.OperatorScenario;
 import io.stackctl.simulation.operator.ServiceFile;
 import io.stackctl.simulation.operator.StackFile;
 import io.stackctl.spec.Mode;
-import io.stackctl.spec.Pace;
 import io.stackctl.spec.Restart;
 import io.stackctl.spec.Restart.Condition;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.TaskTimings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -175,12 +175,12 @@ class InPlaceChangesTest {
     @Test
     void aTaskDrainsForTheCurrentTime() {
         deploy();
-        Duration deadline = spec().pace().progressDeadline();
-        update(spec().withPace(new Pace(Duration.ofMinutes(10), deadline)));
+        Duration deadline = spec().timings().progressDeadline();
+        update(spec().withTimings(new TaskTimings(Duration.ofMinutes(10), deadline)));
         update(spec().withMode(new Mode.Replicated(0)));
         assertThat(world.tasks()).anyMatch(task -> task.serving() instanceof Serving.Draining);
 
-        update(spec().withPace(new Pace(Duration.ofSeconds(1), deadline)));
+        update(spec().withTimings(new TaskTimings(Duration.ofSeconds(1), deadline)));
 
         assertThat(world.tasks()).noneMatch(Task::alive);
     }
@@ -249,7 +249,7 @@ class InPlaceChangesTest {
 
     private List<Task> serving() {
         return world.tasks().stream()
-                .filter(task -> task.serving() instanceof Serving.In)
+                .filter(task -> task.serving() instanceof Serving.InRotation)
                 .toList();
     }
 }

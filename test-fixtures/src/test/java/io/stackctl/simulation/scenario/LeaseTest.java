@@ -52,7 +52,7 @@ class LeaseTest {
                 .replicas(1)
                 .image("good:1")
                 .lease(lease)
-                .pace(Duration.ZERO, Duration.ofMinutes(5))
+                .timings(Duration.ZERO, Duration.ofMinutes(5))
                 .build());
         requests.deployed();
         world.runUntil(world.now.plusSeconds(30));
@@ -130,7 +130,7 @@ class LeaseTest {
                 .replicas(1)
                 .image("good:2")
                 .lease(Duration.ofSeconds(10))
-                .pace(Duration.ZERO, Duration.ofMinutes(5))
+                .timings(Duration.ZERO, Duration.ofMinutes(5))
                 .build());
         requests.deployed();
         world.runUntil(world.now.plusSeconds(30));
@@ -199,7 +199,7 @@ class LeaseTest {
         requests.deploy(SpecBuilder.service("db")
                 .image("good:2")
                 .lease(lease)
-                .pace(Duration.ZERO, Duration.ofSeconds(20))
+                .timings(Duration.ZERO, Duration.ofSeconds(20))
                 .build());
         requests.deployed();
         assertThat(untilStartedElsewhere(old)).isGreaterThan(Duration.ofSeconds(40));

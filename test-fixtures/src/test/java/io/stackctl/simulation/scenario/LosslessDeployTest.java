@@ -2,7 +2,7 @@ package io.stackctl.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stackctl.compose.Reading;
+import io.stackctl.compose.ComposeDialect;
 import io.stackctl.plan.DeployOptions;
 import io.stackctl.plan.Planned;
 import io.stackctl.plan.Refusal;
@@ -101,10 +101,10 @@ class LosslessDeployTest {
     }
 
     private DeployRequest.Builder project(String file) {
-        return new ComposeDirectory(directory, file).request("shop", Reading.PROJECT);
+        return new ComposeDirectory(directory, file).request("shop", ComposeDialect.PROJECT);
     }
 
     private DeployRequest.Builder stack(String file) {
-        return new ComposeDirectory(directory, file).request("shop", Reading.STACKCTL);
+        return new ComposeDirectory(directory, file).request("shop", ComposeDialect.STACKCTL);
     }
 }

@@ -276,7 +276,7 @@ class LostNodeReleaseTest {
             return SpecBuilder.service("web")
                     .update(new Rollout(parallelism, Duration.ZERO, monitor, 0, Rollout.OnFailure.ROLLBACK, order))
                     .rollback(new Rollout(parallelism, Duration.ZERO, monitor, 0, Rollout.OnFailure.PAUSE, order))
-                    .pace(Duration.ZERO, DEADLINE);
+                    .timings(Duration.ZERO, DEADLINE);
         }
 
         void deploy(SpecBuilder spec) {
@@ -349,7 +349,7 @@ class LostNodeReleaseTest {
         List<String> servedImages(NodeId... except) {
             return world.tasks().stream()
                     .filter(Task::occupiesSlot)
-                    .filter(task -> task.serving() instanceof Serving.In)
+                    .filter(task -> task.serving() instanceof Serving.InRotation)
                     .filter(task -> !List.of(except).contains(task.node().orElseThrow()))
                     .map(task -> world.state.spec(task.spec()).container().image())
                     .toList();

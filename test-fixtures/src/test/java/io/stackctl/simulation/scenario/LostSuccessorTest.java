@@ -48,7 +48,7 @@ class LostSuccessorTest {
         assertThat(staying()).singleElement().satisfies(task -> {
             assertThat(task.spec()).isEqualTo(lost.spec());
             assertThat(task.node()).isEqualTo(Optional.of(stays));
-            assertThat(task.serving()).isInstanceOf(Serving.In.class);
+            assertThat(task.serving()).isInstanceOf(Serving.InRotation.class);
         });
     }
 
@@ -59,7 +59,7 @@ class LostSuccessorTest {
                         .replicas(1)
                         .image(image)
                         .update(rollout)
-                        .pace(Duration.ZERO, Duration.ofMinutes(5))
+                        .timings(Duration.ZERO, Duration.ofMinutes(5))
                         .build());
         cluster.requests().deployed();
     }

@@ -104,7 +104,7 @@ class NodeConditionTest {
     }
 
     private static SpecBuilder web() {
-        return SpecBuilder.service("web").image("good:1").pace(Duration.ZERO, Duration.ofMinutes(10));
+        return SpecBuilder.service("web").image("good:1").timings(Duration.ZERO, Duration.ofMinutes(10));
     }
 
     private void set(NodeId node, Kind... kinds) {
@@ -124,7 +124,7 @@ class NodeConditionTest {
 
     private List<NodeId> serving() {
         return world.tasks().stream()
-                .filter(task -> task.serving() instanceof Serving.In)
+                .filter(task -> task.serving() instanceof Serving.InRotation)
                 .map(Task::node)
                 .flatMap(Optional::stream)
                 .toList();

@@ -400,7 +400,7 @@ class OldMigrationTest {
 
     private List<Task> serving() {
         return tasks("web").stream()
-                .filter(task -> task.alive() && task.serving() instanceof Serving.In)
+                .filter(task -> task.alive() && task.serving() instanceof Serving.InRotation)
                 .toList();
     }
 

@@ -2,10 +2,10 @@ package io.stackctl.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stackctl.cluster.Lag;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Serving;
+import io.stackctl.cluster.SyncLag;
 import io.stackctl.cluster.Task;
 import io.stackctl.fixtures.SpecBuilder;
 import io.stackctl.simulation.engine.Agent;
@@ -48,7 +48,7 @@ class OutOfSyncNodeTest {
         agent(STALLED).stall();
         deploy(web.image("good:2"));
 
-        assertThat(lag(STALLED)).isEqualTo(Lag.BEHIND);
+        assertThat(lag(STALLED)).isEqualTo(SyncLag.BEHIND);
         assertThat(progress()).isEqualTo(Progress.SETTLED);
         assertThat(serving()).containsExactly(GOOD, GOOD, GOOD, GOOD);
     }
@@ -70,7 +70,7 @@ class OutOfSyncNodeTest {
         cluster.requests().deploy(web().replicas(2).build());
         cluster.requests().deployed();
         run(10);
-        assertThat(lag(STALLED)).isEqualTo(Lag.BEHIND);
+        assertThat(lag(STALLED)).isEqualTo(SyncLag.BEHIND);
 
         agent(STALLED).catchUp();
         run(30);
@@ -84,7 +84,7 @@ class OutOfSyncNodeTest {
         agent(STALLED).stall();
         cluster.requests().createNetwork("news", Optional.empty());
         run(9);
-        assertThat(lag(STALLED)).isEqualTo(Lag.NONE);
+        assertThat(lag(STALLED)).isEqualTo(SyncLag.NONE);
         run(2);
         deploy(web().mode(new Mode.Global()));
         assertThat(progress()).isEqualTo(Progress.SETTLED);
@@ -93,7 +93,7 @@ class OutOfSyncNodeTest {
         agent(STALLED).catchUp();
         run(30);
 
-        assertThat(lag(STALLED)).isEqualTo(Lag.NONE);
+        assertThat(lag(STALLED)).isEqualTo(SyncLag.NONE);
         assertThat(serving()).containsExactlyInAnyOrder(GOOD, STALLED);
     }
 
@@ -137,14 +137,14 @@ class OutOfSyncNodeTest {
         world.leader.change();
         run(5);
 
-        assertThat(lag(STALLED)).isEqualTo(Lag.BEHIND);
+        assertThat(lag(STALLED)).isEqualTo(SyncLag.BEHIND);
     }
 
     @Test
     void whileNoNodeFollowsNoDeployIsCalledDone() {
         world.agents.values().forEach(Agent::stall);
         deploy(web().replicas(2));
-        assertThat(List.of(lag(GOOD), lag(STALLED))).containsOnly(Lag.AWAITED);
+        assertThat(List.of(lag(GOOD), lag(STALLED))).containsOnly(SyncLag.AWAITED);
         assertThat(progress()).isInstanceOf(Progress.Rolling.class);
 
         world.agents.values().forEach(Agent::catchUp);
@@ -159,7 +159,7 @@ class OutOfSyncNodeTest {
             cluster.requests().deploy(web().replicas(change % 2).build());
             world.after(Duration.ZERO, () -> {});
             world.runUntil(world.now.plusMillis(100));
-            assertThat(List.of(lag(GOOD), lag(STALLED))).containsOnly(Lag.NONE);
+            assertThat(List.of(lag(GOOD), lag(STALLED))).containsOnly(SyncLag.NONE);
         }
     }
 
@@ -168,7 +168,7 @@ class OutOfSyncNodeTest {
                 .image("good:1")
                 .on("net")
                 .published(80, Optional.of(8080))
-                .pace(Duration.ZERO, Duration.ofMinutes(10));
+                .timings(Duration.ZERO, Duration.ofMinutes(10));
     }
 
     private void deploy(SpecBuilder service) {
@@ -181,8 +181,8 @@ class OutOfSyncNodeTest {
         return Objects.requireNonNull(world.agents.get(node));
     }
 
-    private Lag lag(NodeId node) {
-        return Lag.of(world.state.nodes().get(node).orElseThrow());
+    private SyncLag lag(NodeId node) {
+        return SyncLag.of(world.state.nodes().get(node).orElseThrow());
     }
 
     private Progress progress() {
@@ -191,7 +191,7 @@ class OutOfSyncNodeTest {
 
     private List<NodeId> serving() {
         return world.tasks().stream()
-                .filter(task -> task.serving() instanceof Serving.In)
+                .filter(task -> task.serving() instanceof Serving.InRotation)
                 .map(Task::node)
                 .flatMap(Optional::stream)
                 .toList();

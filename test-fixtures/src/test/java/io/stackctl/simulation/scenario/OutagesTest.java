@@ -185,7 +185,7 @@ class OutagesTest {
         assertThat(deploy(labeled(web.image("web:3").build(), ROUTED, LBSWARM))).containsExactly(lost);
         assertThat(newImage(web, spec -> labeled(spec, ROUTED, LBSWARM))).isEmpty();
         assertThat(deploy(labeled(web.build(), ROUTED))).isEmpty();
-        assertThat(newImage(web.pace(Duration.ofSeconds(30), Duration.ofMinutes(10)), spec -> labeled(spec, ROUTED)))
+        assertThat(newImage(web.timings(Duration.ofSeconds(30), Duration.ofMinutes(10)), spec -> labeled(spec, ROUTED)))
                 .isEmpty();
     }
 

@@ -90,7 +90,7 @@ class PeriodicTest {
                 .restart(new Restart(Restart.Condition.ANY, Duration.ofHours(1), 0, Duration.ZERO))
                 .update(rollout)
                 .rollback(rollout)
-                .pace(Duration.ZERO, Duration.ofMinutes(1))
+                .timings(Duration.ZERO, Duration.ofMinutes(1))
                 .build();
     }
 

@@ -15,8 +15,8 @@ import io.stackctl.simulation.operator.OperatorCommand;
 import io.stackctl.simulation.operator.OperatorScenario;
 import io.stackctl.simulation.operator.OperatorScript;
 import io.stackctl.spec.AnonymousVolumes;
-import io.stackctl.spec.Pace;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.TaskTimings;
 import io.stackctl.spec.standby.StandbyPolicy;
 import java.util.List;
 import java.util.TreeMap;
@@ -96,7 +96,8 @@ class PlantedVolumeBugTest {
             var labels = new TreeMap<>(spec.labels());
             labels.put(StandbyPolicy.LABEL + "/data", "failover=auto;wait=0s;lease=false");
             return spec.withLabels(labels)
-                    .withPace(new Pace(spec.pace().drain(), spec.pace().progressDeadline()));
+                    .withTimings(new TaskTimings(
+                            spec.timings().drain(), spec.timings().progressDeadline()));
         });
         steps.accepted(new OperatorCommand.VolumeNodeDown("a_data", false, 60));
 

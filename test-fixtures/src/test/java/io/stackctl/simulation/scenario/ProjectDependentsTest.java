@@ -13,7 +13,7 @@ import io.stackctl.simulation.invariant.Invariant;
 import io.stackctl.simulation.invariant.ProjectOrderKept;
 import io.stackctl.simulation.operator.OperatorCommand;
 import io.stackctl.simulation.operator.OperatorScenario;
-import io.stackctl.view.Pictures;
+import io.stackctl.view.DesiredNodeStates;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -40,7 +40,7 @@ class ProjectDependentsTest {
             public void afterCommit(World unused) {
                 if (live("web").findAny().isPresent()) {
                     servingWhileWebRuns.add(live("db")
-                            .filter(task -> task.serving() instanceof Serving.In)
+                            .filter(task -> task.serving() instanceof Serving.InRotation)
                             .count());
                 }
             }
@@ -113,7 +113,7 @@ class ProjectDependentsTest {
         up("web good:1");
 
         var node = live("web").findFirst().orElseThrow().node().orElseThrow();
-        assertThat(Pictures.of(world.state).picture(node).zones().values().stream()
+        assertThat(DesiredNodeStates.of(world.state).desiredState(node).zones().values().stream()
                         .flatMap(zone -> zone.hosts().values())
                         .flatMap(host -> host.aliases().stream()))
                 .containsOnlyOnce("a-web-1", "a-web-2");

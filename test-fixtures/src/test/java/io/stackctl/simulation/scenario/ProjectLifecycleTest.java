@@ -17,7 +17,7 @@ import io.stackctl.simulation.operator.Handlers;
 import io.stackctl.simulation.operator.OperatorCommand;
 import io.stackctl.simulation.operator.OperatorScenario;
 import io.stackctl.spec.project.ProjectLifecycle;
-import io.stackctl.view.Pictures;
+import io.stackctl.view.DesiredNodeStates;
 import io.stackctl.view.StackPhase;
 import java.time.Duration;
 import java.time.Instant;
@@ -256,8 +256,8 @@ class ProjectLifecycleTest {
 
         assertThat(live("web")).isEqualTo(old);
         var task = old.getFirst();
-        var assigned = Pictures.of(world.state)
-                .picture(task.node().orElseThrow())
+        var assigned = DesiredNodeStates.of(world.state)
+                .desiredState(task.node().orElseThrow())
                 .tasks()
                 .get(task.key());
         assertThat(ProjectLifecycle.stopsUnhealthy(
@@ -275,7 +275,7 @@ class ProjectLifecycleTest {
 
         report(task, Phase.RUNNING, Optional.empty());
         assertThat(live("web")).extracting(Task::id).containsExactly(task.id());
-        assertThat(live("web").getFirst().serving()).isInstanceOf(Serving.In.class);
+        assertThat(live("web").getFirst().serving()).isInstanceOf(Serving.InRotation.class);
     }
 
     @Test

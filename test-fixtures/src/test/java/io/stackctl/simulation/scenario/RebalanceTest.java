@@ -34,7 +34,7 @@ class RebalanceTest {
                 .replicas(REPLICAS)
                 .image("good:1")
                 .update(rollout)
-                .pace(Duration.ZERO, Duration.ofMinutes(1))
+                .timings(Duration.ZERO, Duration.ofMinutes(1))
                 .build());
         requests.deployed();
         run();
@@ -66,7 +66,7 @@ class RebalanceTest {
             fewest = Math.min(
                     fewest,
                     world.tasks().stream()
-                            .filter(task -> task.alive() && task.serving() instanceof Serving.In)
+                            .filter(task -> task.alive() && task.serving() instanceof Serving.InRotation)
                             .count());
         }
         assertThat(fewest).isEqualTo(REPLICAS - 2);

@@ -12,7 +12,7 @@ import io.stackctl.problem.Problem;
 import io.stackctl.problem.ProblemKind;
 import io.stackctl.problem.Problems;
 import io.stackctl.rollout.SlotHealth;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import io.stackctl.simulation.engine.FaultInjector;
 import io.stackctl.simulation.engine.World;
 import io.stackctl.simulation.operator.OperatorCommand;
@@ -285,9 +285,9 @@ class RebootTest {
 
         reboot(orderly);
 
-        Place place = Place.all(world.tasks()).getFirst();
-        assertThat(place.newest().attempts().total()).isEqualTo(1);
-        assertThat(SlotHealth.probation(world.state.spec(place.newest().spec()), place, place.newest()))
+        SlotTasks slotTasks = SlotTasks.all(world.tasks()).getFirst();
+        assertThat(slotTasks.newest().attempts().total()).isEqualTo(1);
+        assertThat(SlotHealth.probation(world.state.spec(slotTasks.newest().spec()), slotTasks, slotTasks.newest()))
                 .isEmpty();
     }
 
@@ -344,7 +344,7 @@ class RebootTest {
 
     private List<NodeId> servingNodes() {
         return world.tasks().stream()
-                .filter(task -> task.serving() instanceof Serving.In)
+                .filter(task -> task.serving() instanceof Serving.InRotation)
                 .map(task -> task.node().orElseThrow())
                 .filter(node -> !world.down(node))
                 .toList();

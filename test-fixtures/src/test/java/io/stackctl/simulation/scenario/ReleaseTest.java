@@ -22,7 +22,7 @@ import io.stackctl.simulation.operator.Handlers;
 import io.stackctl.simulation.operator.OperatorCommand;
 import io.stackctl.simulation.operator.OperatorScenario;
 import io.stackctl.simulation.operator.StackFile;
-import io.stackctl.view.Pictures;
+import io.stackctl.view.DesiredNodeStates;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -331,7 +331,10 @@ class ReleaseTest {
                 .orElseThrow();
 
         assertThat(state.stacks().size()).isEqualTo(2);
-        assertThat(Pictures.of(state).picture(new NodeId("n0")).tasks().values())
+        assertThat(DesiredNodeStates.of(state)
+                        .desiredState(new NodeId("n0"))
+                        .tasks()
+                        .values())
                 .filteredOn(task -> task.key().service().equals(web.id()))
                 .isNotEmpty()
                 .allSatisfy(task -> assertThat(task.files().getFirst().content().id())

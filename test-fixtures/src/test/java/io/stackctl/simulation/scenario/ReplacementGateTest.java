@@ -11,7 +11,7 @@ import io.stackctl.cluster.Task;
 import io.stackctl.fixtures.NodeBuilder;
 import io.stackctl.fixtures.SpecBuilder;
 import io.stackctl.rollout.ReplacementBudget;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import io.stackctl.simulation.engine.World;
 import io.stackctl.spec.Constraint;
 import io.stackctl.spec.Mode;
@@ -62,7 +62,7 @@ class ReplacementGateTest {
 
         assertThat(run(200)).isGreaterThanOrEqualTo(kept);
         var spec = world.state.spec(world.service("web").orElseThrow());
-        assertThat(ReplacementBudget.holdingBack(spec, Place.all(world.tasks()), world::down, world.now))
+        assertThat(ReplacementBudget.holdingBack(spec, SlotTasks.all(world.tasks()), world::down, world.now))
                 .isPresent();
     }
 
@@ -110,7 +110,7 @@ class ReplacementGateTest {
         label(THIRD, "a");
         deploy(web(Order.STOP_FIRST, OnFailure.ROLLBACK, 0).atMostPerNode(1));
         run(30);
-        set(Place.all(world.tasks()).getFirst().newest().node().orElseThrow(), Node.Availability.DRAIN);
+        set(SlotTasks.all(world.tasks()).getFirst().newest().node().orElseThrow(), Node.Availability.DRAIN);
         deploy(web(Order.STOP_FIRST, OnFailure.ROLLBACK, 0).atMostPerNode(1).image("good:2"));
 
         assertThat(run(35)).isEqualTo(2);
@@ -220,7 +220,7 @@ class ReplacementGateTest {
                 .replicas(3)
                 .constraint(zone("a"))
                 .update(new Rollout(1, Duration.ofSeconds(delaySeconds), Duration.ofSeconds(5), 0, onFailure, order))
-                .pace(Duration.ZERO, Duration.ofMinutes(1));
+                .timings(Duration.ZERO, Duration.ofMinutes(1));
     }
 
     private static Constraint zone(String zone) {
@@ -257,7 +257,7 @@ class ReplacementGateTest {
 
     private List<Task> serving() {
         return world.tasks().stream()
-                .filter(task -> task.alive() && task.serving() instanceof Serving.In)
+                .filter(task -> task.alive() && task.serving() instanceof Serving.InRotation)
                 .toList();
     }
 

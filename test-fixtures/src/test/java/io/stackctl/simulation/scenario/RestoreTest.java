@@ -358,8 +358,8 @@ class RestoreTest {
     private List<ServiceVerdict> verdictsAfterRestoreOn(String node) {
         var copies = List.of(new VolumeCopy("a_data", new NodeId(node)));
         var spec = world.state.spec(service("a_db"));
-        return RestoredService.of(world.state, service("a_db"), copies, world.now).places().stream()
-                .map(place -> ServiceVerdict.ofSlot(spec, place, world.now))
+        return RestoredService.of(world.state, service("a_db"), copies, world.now).tasksBySlot().stream()
+                .map(slotTasks -> ServiceVerdict.ofSlot(spec, slotTasks, world.now))
                 .toList();
     }
 

@@ -58,7 +58,7 @@ class RolloutTimingTest {
     void theDrainTimeDoesNotCount() {
         rollOut(worker("good:1"));
 
-        rollOut(worker("good:2").pace(Duration.ofMinutes(2), DEADLINE));
+        rollOut(worker("good:2").timings(Duration.ofMinutes(2), DEADLINE));
 
         assertThat(progress()).isEqualTo(Progress.SETTLED);
     }
@@ -144,7 +144,7 @@ class RolloutTimingTest {
     }
 
     private static SpecBuilder worker(String image) {
-        return SpecBuilder.service(NAME).image(image).pace(Duration.ZERO, DEADLINE);
+        return SpecBuilder.service(NAME).image(image).timings(Duration.ZERO, DEADLINE);
     }
 
     private static SpecBuilder longJob() {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Service;
-import io.stackctl.compose.Reading;
+import io.stackctl.compose.ComposeDialect;
 import io.stackctl.fixtures.NodeBuilder;
 import io.stackctl.node.control.api.RequestReader;
 import io.stackctl.node.control.loop.Request;
@@ -48,7 +48,7 @@ class SameWarningsTest {
     private static final String SCTP = "ports: [{target: 80, published: 8080, protocol: sctp}]";
 
     /** {@code before} and {@code after} are keys of the service {@code db}. */
-    record Edit(Reading reading, String before, String after, String warning) {}
+    record Edit(ComposeDialect dialect, String before, String after, String warning) {}
 
     private final World world = new World(0, new Coverage(), List.of(), false);
     private final Handlers handlers = new Handlers(world);
@@ -64,23 +64,23 @@ class SameWarningsTest {
     }
 
     static Stream<Edit> edits() {
-        return Stream.of(Reading.STACKCTL, Reading.PROJECT)
-                .flatMap(reading -> Stream.of(
-                        new Edit(reading, SECRET, "environment: [API_KEY]", "loses the current value of API_KEY"),
+        return Stream.of(ComposeDialect.STACKCTL, ComposeDialect.PROJECT)
+                .flatMap(dialect -> Stream.of(
+                        new Edit(dialect, SECRET, "environment: [API_KEY]", "loses the current value of API_KEY"),
                         new Edit(
-                                reading,
+                                dialect,
                                 SECRET,
                                 "environment: {API_KEY: '${API_KEY}'}",
                                 "loses the current value of API_KEY"),
-                        new Edit(reading, "user: a", SPREAD, "node.labels.zoen has no effect"),
-                        new Edit(reading, "user: a", SCTP, "no node serves its SCTP"),
+                        new Edit(dialect, "user: a", SPREAD, "node.labels.zoen has no effect"),
+                        new Edit(dialect, "user: a", SCTP, "no node serves its SCTP"),
                         new Edit(
-                                reading,
+                                dialect,
                                 "deploy: {replicas: 2}",
                                 "deploy: {replicas: 2, placement: {max_replicas_per_node: 1}}",
                                 "stays above max_replicas_per_node"),
                         new Edit(
-                                reading,
+                                dialect,
                                 "x-backup: {command: [dump], schedule: '0 3 * * *'}",
                                 "user: a",
                                 "is no longer taken")));
@@ -90,10 +90,10 @@ class SameWarningsTest {
     @MethodSource("edits")
     void everyPathGivesTheSameWarnings(Edit edit) {
         // The edited file comes first, so that a rollback makes the same change.
-        apply(deploy(edit.reading(), edit.after()));
-        apply(deploy(edit.reading(), edit.before()));
+        apply(deploy(edit.dialect(), edit.after()));
+        apply(deploy(edit.dialect(), edit.before()));
         addNode("n1");
-        var deploy = deploy(edit.reading(), edit.after());
+        var deploy = deploy(edit.dialect(), edit.after());
         StackPlan diff = ComposeCluster.accepted(deploy.preview(world.state));
         ServiceSpec wanted = plannedSpec(diff);
 
@@ -122,10 +122,10 @@ class SameWarningsTest {
             """)
     void everyPathButARollbackRefusesTheSameHazard(String after, String token) {
         // The earlier revision gives the rollbacks a target. The third replica must not have data yet.
-        apply(deploy(Reading.STACKCTL, after.replace("replicas: 3", "replicas: 2")));
-        apply(deploy(Reading.STACKCTL, DATA));
+        apply(deploy(ComposeDialect.STACKCTL, after.replace("replicas: 3", "replicas: 2")));
+        apply(deploy(ComposeDialect.STACKCTL, DATA));
         addNode("n1");
-        var deploy = deploy(Reading.STACKCTL, after);
+        var deploy = deploy(ComposeDialect.STACKCTL, after);
         StackPlan diff = ComposeCluster.accepted(deploy.preview(world.state));
         ServiceSpec wanted = plannedSpec(diff);
 
@@ -144,7 +144,7 @@ class SameWarningsTest {
         reply(new ServiceRequests.Rollback(handlers.id(), live().name(), false, Consent.NONE));
 
         apply(deploy);
-        assertThat(handlers.queryOnce(deploy(Reading.STACKCTL, after + ", hostname: next")))
+        assertThat(handlers.queryOnce(deploy(ComposeDialect.STACKCTL, after + ", hostname: next")))
                 .as(handlers.refusal())
                 .isPresent();
     }
@@ -152,10 +152,10 @@ class SameWarningsTest {
     @Test
     void aNewServiceGetsTheWarningsOfAFirstDeploy() {
         // The stack's network must exist for the single service.
-        apply(request(Reading.STACKCTL, "services: {other: {image: good}}"));
+        apply(request(ComposeDialect.STACKCTL, "services: {other: {image: good}}"));
         addNode("n1");
         String keys = DATA + ", " + SCTP + ", deploy: {placement: {preferences: [{spread: zone}]}}";
-        var deploy = deploy(Reading.STACKCTL, keys);
+        var deploy = deploy(ComposeDialect.STACKCTL, keys);
         var create = handlers.create(deploy.stack().services().getFirst(), false);
 
         List<String> expected = stackWarnings(deploy);
@@ -166,37 +166,37 @@ class SameWarningsTest {
 
     @Test
     void aDeployNamesTheManualChangeThatItUndoes() {
-        apply(deploy(Reading.STACKCTL, SECRET));
+        apply(deploy(ComposeDialect.STACKCTL, SECRET));
         ServiceSpec deployed = world.state.spec(live());
         apply(handlers.update(live(), deployed.withMode(new Mode.Replicated(3)), false));
 
         var expected = List.of("this overrides the manual changes to service shop_db: deploy.replicas");
-        assertThat(stackWarnings(deploy(Reading.STACKCTL, SECRET))).isEqualTo(expected);
+        assertThat(stackWarnings(deploy(ComposeDialect.STACKCTL, SECRET))).isEqualTo(expected);
         assertThat(warnings(dockerDeploy(deployed))).isEqualTo(expected);
         assertThat(warnings(handlers.update(live(), deployed, false))).isEmpty();
-        assertThat(stackWarnings(deploy(Reading.STACKCTL, SECRET + ", deploy: {replicas: 3}")))
+        assertThat(stackWarnings(deploy(ComposeDialect.STACKCTL, SECRET + ", deploy: {replicas: 3}")))
                 .isEmpty();
 
         apply(new ServiceRequests.Remove(handlers.id(), List.of("shop_db")));
-        assertThat(stackWarnings(deploy(Reading.STACKCTL, SECRET)))
+        assertThat(stackWarnings(deploy(ComposeDialect.STACKCTL, SECRET)))
                 .containsExactly("this recreates service shop_db, which was removed manually");
     }
 
     @Test
     void anAutomaticRollbackIsNoManualChange() {
         String file = "services: {db: {image: %s, deploy: {update_config: {failure_action: rollback}}}}";
-        apply(request(Reading.STACKCTL, file.formatted("good")));
-        apply(request(Reading.STACKCTL, file.formatted("'broken:1'")));
+        apply(request(ComposeDialect.STACKCTL, file.formatted("good")));
+        apply(request(ComposeDialect.STACKCTL, file.formatted("'broken:1'")));
         assertThat(world.state.spec(live()).container().image()).startsWith("good");
 
-        assertThat(stackWarnings(request(Reading.STACKCTL, file.formatted("'good:2'"))))
+        assertThat(stackWarnings(request(ComposeDialect.STACKCTL, file.formatted("'good:2'"))))
                 .isEmpty();
     }
 
     @Test
     void deliberateEditsAndExistingLabelsGiveNoWarning() {
-        apply(deploy(Reading.STACKCTL, SECRET));
-        assertThat(stackWarnings(deploy(Reading.STACKCTL, "environment: {NEW: ''}")))
+        apply(deploy(ComposeDialect.STACKCTL, SECRET));
+        assertThat(stackWarnings(deploy(ComposeDialect.STACKCTL, "environment: {NEW: ''}")))
                 .isEmpty();
 
         var node = world.state
@@ -207,7 +207,7 @@ class SameWarningsTest {
                 .orElseThrow();
         world.leader.request(new Change.PutNode(node.with(Map.of("zoen", "a"), world.now)));
         world.settle(Duration.ofSeconds(5));
-        assertThat(stackWarnings(deploy(Reading.STACKCTL, SPREAD))).isEmpty();
+        assertThat(stackWarnings(deploy(ComposeDialect.STACKCTL, SPREAD))).isEmpty();
     }
 
     private void addNode(String name) {
@@ -224,13 +224,13 @@ class SameWarningsTest {
         return after.spec(after.services().get(live().id()).orElseThrow());
     }
 
-    private StackRequests.Deploy deploy(Reading reading, String keys) {
-        return request(reading, "{services: {db: {image: good, " + keys + "}}, volumes: {data: {}}}");
+    private StackRequests.Deploy deploy(ComposeDialect dialect, String keys) {
+        return request(dialect, "{services: {db: {image: good, " + keys + "}}, volumes: {data: {}}}");
     }
 
-    private StackRequests.Deploy request(Reading reading, String file) {
+    private StackRequests.Deploy request(ComposeDialect dialect, String file) {
         var message = new ComposeDirectory(directory, file)
-                .request(STACK, reading)
+                .request(STACK, dialect)
                 .setRequestId(handlers.id().value())
                 .setAllowPending(true)
                 .setKeep(10);

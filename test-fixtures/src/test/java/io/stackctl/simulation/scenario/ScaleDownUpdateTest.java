@@ -139,7 +139,7 @@ class ScaleDownUpdateTest {
                 .image(image)
                 .replicas(replicas)
                 .update(SpecBuilder.rollout(parallelism, Rollout.Order.STOP_FIRST, onFailure))
-                .pace(Duration.ZERO, Duration.ofMinutes(2));
+                .timings(Duration.ZERO, Duration.ofMinutes(2));
     }
 
     private Progress apply(SpecBuilder spec) {
@@ -159,7 +159,7 @@ class ScaleDownUpdateTest {
     private List<String> servingImages() {
         return world.tasks().stream()
                 .filter(Task::alive)
-                .filter(task -> task.serving() instanceof Serving.In)
+                .filter(task -> task.serving() instanceof Serving.InRotation)
                 .map(task -> Images.behavior(world.state.spec(task.spec())))
                 .toList();
     }

@@ -157,7 +157,7 @@ final class Scenario {
         var left = Duration.ZERO;
         for (var service : world.state.services()) {
             if (service.progress() instanceof Progress.Rolling rolling) {
-                var deadline = world.state.spec(service).pace().progressDeadline();
+                var deadline = world.state.spec(service).timings().progressDeadline();
                 left = left.plus(deadline.multipliedBy(2L * rolling.slots()));
             }
         }

@@ -8,7 +8,7 @@ import io.stackctl.cluster.Task;
 import io.stackctl.fixtures.SpecBuilder;
 import io.stackctl.simulation.engine.World;
 import io.stackctl.spec.Ipv4Address;
-import io.stackctl.view.Pictures;
+import io.stackctl.view.DesiredNodeStates;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -121,7 +121,7 @@ class ServiceDnsTest {
 
     private SortedMap<String, List<Ipv4Address>> names() {
         var node = world.tasks().getFirst().node().orElseThrow();
-        var zones = Pictures.of(world.state).picture(node).zones().values();
+        var zones = DesiredNodeStates.of(world.state).desiredState(node).zones().values();
         assertThat(zones).hasSize(1);
         return zones.iterator().next().names();
     }

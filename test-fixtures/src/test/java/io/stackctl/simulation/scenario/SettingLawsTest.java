@@ -2,7 +2,7 @@ package io.stackctl.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stackctl.compose.Reading;
+import io.stackctl.compose.ComposeDialect;
 import io.stackctl.plan.PlanStep;
 import io.stackctl.plan.Planned;
 import io.stackctl.simulation.scenario.ComposeSetting.Trait;
@@ -132,13 +132,13 @@ class SettingLawsTest {
         var second = setting.addTo(without, !variant);
         if (setting.has(Trait.REFUSED)) {
             assertThat(new ComposeDirectory(directory, first.toString())
-                            .load(Reading.STACKCTL)
+                            .load(ComposeDialect.STACKCTL)
                             .file())
                     .isEmpty();
             return;
         }
         var cluster = new ComposeCluster(seed);
-        cluster.deploy(new ComposeDirectory(directory, EXTERNAL_OBJECTS).request("shared", Reading.STACKCTL));
+        cluster.deploy(new ComposeDirectory(directory, EXTERNAL_OBJECTS).request("shared", ComposeDialect.STACKCTL));
         cluster.deploy(request(first.toString(), kind));
         assertUnchanged("export", cluster.diff(request(cluster.export(STACK), kind)));
 
@@ -195,7 +195,7 @@ class SettingLawsTest {
 
     private DeployRequest.Builder request(String text, Kind kind) {
         return new ComposeDirectory(directory, text)
-                .request(STACK, kind == Kind.PROJECT ? Reading.PROJECT : Reading.STACKCTL);
+                .request(STACK, kind == Kind.PROJECT ? ComposeDialect.PROJECT : ComposeDialect.STACKCTL);
     }
 
     private DeployRequest.Builder edit(ObjectNode file, Kind kind) {

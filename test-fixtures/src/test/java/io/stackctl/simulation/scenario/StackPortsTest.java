@@ -125,7 +125,7 @@ class StackPortsTest {
                 .image(image)
                 .published(80, Optional.of(8081))
                 .update(SpecBuilder.rollout(1, Rollout.Order.START_FIRST, OnFailure.PAUSE))
-                .pace(Duration.ZERO, Duration.ofMinutes(2))
+                .timings(Duration.ZERO, Duration.ofMinutes(2))
                 .build();
     }
 
@@ -141,7 +141,7 @@ class StackPortsTest {
                 .image("listens-on:1")
                 .on("back")
                 .published(target, Optional.of(8080))
-                .pace(Duration.ZERO, Duration.ofMinutes(2))
+                .timings(Duration.ZERO, Duration.ofMinutes(2))
                 .build();
         ServiceSpec app = SpecBuilder.service("demo_app")
                 .ofStack("demo")

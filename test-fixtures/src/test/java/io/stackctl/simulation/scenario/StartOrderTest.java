@@ -77,7 +77,7 @@ class StartOrderTest {
     void serviceHealthyRequiresATaskInTheLoadBalancers() {
         deploy(service("db", "good:1"), service("web", "good:1").after("db", Condition.HEALTHY));
         assertThat(comesUp("web")).isTrue();
-        assertThat(tasks("db")).extracting(Task::serving).hasOnlyElementsOfType(Serving.In.class);
+        assertThat(tasks("db")).extracting(Task::serving).hasOnlyElementsOfType(Serving.InRotation.class);
     }
 
     @Test
@@ -184,7 +184,7 @@ class StartOrderTest {
                 service("b", "good:1").after("a", Condition.HEALTHY),
                 service("web", "good:1").after("a", Condition.HEALTHY));
         assertThat(comesUp("web")).isTrue();
-        assertThat(tasks("a")).extracting(Task::serving).hasOnlyElementsOfType(Serving.In.class);
+        assertThat(tasks("a")).extracting(Task::serving).hasOnlyElementsOfType(Serving.InRotation.class);
     }
 
     @Test
@@ -252,7 +252,7 @@ class StartOrderTest {
     private void breakDatabase() {
         deploy(service("db", "hanging:2"));
         run(DEADLINE);
-        assertThat(tasks("db").stream().noneMatch(task -> task.serving() instanceof Serving.In))
+        assertThat(tasks("db").stream().noneMatch(task -> task.serving() instanceof Serving.InRotation))
                 .isTrue();
     }
 
@@ -318,6 +318,6 @@ class StartOrderTest {
                 .image(image)
                 .restart(new Restart(Restart.Condition.ON_FAILURE, Duration.ofSeconds(1), 0, Duration.ZERO))
                 .update(SpecBuilder.rollout(1, Rollout.Order.STOP_FIRST, Rollout.OnFailure.CONTINUE))
-                .pace(Duration.ZERO, DEADLINE);
+                .timings(Duration.ZERO, DEADLINE);
     }
 }

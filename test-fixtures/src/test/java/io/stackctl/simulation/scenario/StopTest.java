@@ -130,7 +130,7 @@ class StopTest {
 
     private List<Task> serving() {
         return tasks().stream()
-                .filter(task -> task.occupiesSlot() && task.serving() instanceof Serving.In)
+                .filter(task -> task.occupiesSlot() && task.serving() instanceof Serving.InRotation)
                 .toList();
     }
 }

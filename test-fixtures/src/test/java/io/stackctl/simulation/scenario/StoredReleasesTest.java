@@ -10,7 +10,7 @@ import io.stackctl.release.ReleaseState;
 import io.stackctl.simulation.operator.Handlers;
 import io.stackctl.simulation.operator.OperatorCommand;
 import io.stackctl.simulation.operator.OperatorScenario;
-import io.stackctl.view.Pictures;
+import io.stackctl.view.DesiredNodeStates;
 import io.stackctl.wire.DecodeException;
 import io.stackctl.wire.TransactionCodec;
 import java.io.IOException;
@@ -44,7 +44,7 @@ class StoredReleasesTest {
         var steps = resume("pre-deploy-with-credentials");
         assertThat(steps.state()).isEqualTo(ReleaseState.PREPARING);
 
-        var message = FirstAssignments.of(Pictures.of(steps.world.state), new NodeId("n0"));
+        var message = FirstAssignments.of(DesiredNodeStates.of(steps.world.state), new NodeId("n0"));
         assertThat(message.getLoginsList())
                 .singleElement()
                 .satisfies(login -> assertThat(login.getLogin()).isEqualTo(Handlers.CREDENTIALS));

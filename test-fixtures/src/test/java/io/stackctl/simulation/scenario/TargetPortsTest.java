@@ -37,8 +37,8 @@ import io.stackctl.spec.Rollout.OnFailure;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.copy.ContainerSpecCopy;
 import io.stackctl.spec.copy.ServiceSpecCopy;
+import io.stackctl.view.DesiredNodeStates;
 import io.stackctl.view.Frontend;
-import io.stackctl.view.Pictures;
 import io.stackctl.view.ViewGuard;
 import io.stackctl.wire.DecodeException;
 import io.stackctl.wire.FieldFormats;
@@ -197,7 +197,7 @@ class TargetPortsTest {
         replicas = count;
         apply(OLD);
         assertThat(apply("listens-on:loopback80")).isInstanceOf(Progress.RolledBack.class);
-        assertThat(world.tasks().stream().filter(task -> task.serving() instanceof Serving.In))
+        assertThat(world.tasks().stream().filter(task -> task.serving() instanceof Serving.InRotation))
                 .hasSize(count)
                 .allMatch(task -> task.status().ports().open().contains(80));
     }
@@ -362,9 +362,9 @@ class TargetPortsTest {
         Task first = running.getFirst();
         Task second = running.getLast();
 
-        Pictures oneStopped = with(Pictures.of(world.state), stopped(first));
+        DesiredNodeStates oneStopped = with(DesiredNodeStates.of(world.state), stopped(first));
         assertThat(oneStopped.common().frontends()).hasSize(1);
-        Pictures allStopped = with(oneStopped, stopped(second));
+        DesiredNodeStates allStopped = with(oneStopped, stopped(second));
         assertThat(allStopped.common().frontends()).isEmpty();
         assertThat(with(allStopped, second).common().frontends())
                 .as("after a start")
@@ -381,7 +381,7 @@ class TargetPortsTest {
                 .hasSize(1);
     }
 
-    private static Pictures with(Pictures before, Task task) {
+    private static DesiredNodeStates with(DesiredNodeStates before, Task task) {
         List<Change> changes = List.of(new Change.PutTask(task));
         return before.next(before.state().with(changes), changes, ViewGuard.NONE);
     }
@@ -409,7 +409,7 @@ class TargetPortsTest {
                 .replicas(replicas)
                 .on("back")
                 .update(SpecBuilder.rollout(1, order, onFailure))
-                .pace(Duration.ZERO, Duration.ofMinutes(2))
+                .timings(Duration.ZERO, Duration.ofMinutes(2))
                 .build();
         if (healthTest.isPresent()) {
             var check = new Healthcheck(
@@ -447,14 +447,14 @@ class TargetPortsTest {
 
     private List<TaskKey> serving() {
         return world.tasks().stream()
-                .filter(task -> task.serving() instanceof Serving.In)
+                .filter(task -> task.serving() instanceof Serving.InRotation)
                 .map(Task::key)
                 .toList();
     }
 
     private Set<String> currentRoutes() {
         var found = new TreeSet<String>();
-        for (Frontend frontend : Pictures.of(world.state).common().frontends()) {
+        for (Frontend frontend : DesiredNodeStates.of(world.state).common().frontends()) {
             for (Frontend.Backend backend : frontend.backends()) {
                 Task task = world.state.tasks().get(backend.task()).orElseThrow();
                 found.add(

@@ -155,7 +155,7 @@ class UpdateSpreadTest {
                 .tasks()
                 .of(web(world).id())
                 .values()
-                .filter(task -> task.occupiesSlot() && task.serving() instanceof Serving.In)
+                .filter(task -> task.occupiesSlot() && task.serving() instanceof Serving.InRotation)
                 .toList();
         var counts = IntStream.range(0, NODES).map(i -> count(serving, "n" + i)).toArray();
         var nodes = IntStream.of(counts).sorted().boxed().toList();

@@ -105,7 +105,7 @@ class WaitAgreementTest {
     }
 
     private Duration deadline(String service) {
-        return world.state.spec(world.service(service).orElseThrow()).pace().progressDeadline();
+        return world.state.spec(world.service(service).orElseThrow()).timings().progressDeadline();
     }
 
     private Progress progress(String service) {

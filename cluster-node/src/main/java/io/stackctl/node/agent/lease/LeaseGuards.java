@@ -103,7 +103,7 @@ public final class LeaseGuards {
 
     /** Ensures that a task with a lease has a guard, which replaces that of an earlier daemon. */
     public void guard(TaskAssignment task, ContainerState container) {
-        var lease = task.spec().pace().lease();
+        var lease = task.spec().timings().lease();
         if (lease.isEmpty() || !CONTAINER_ID.matcher(container.container()).matches()) {
             release(task.key());
             return;

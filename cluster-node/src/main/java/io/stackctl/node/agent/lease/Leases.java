@@ -142,7 +142,7 @@ public final class Leases {
     }
 
     private static Optional<Lease> lease(TaskAssignment task) {
-        return task.spec().pace().lease();
+        return task.spec().timings().lease();
     }
 
     private synchronized Duration remainingAfterRenewal(Duration afterRenewal) {

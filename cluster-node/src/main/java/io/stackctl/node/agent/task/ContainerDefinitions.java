@@ -48,7 +48,7 @@ public final class ContainerDefinitions {
             TaskTemplate template)
             throws RuntimeFailure {
         var spec = AttachedStart.attachment(task).applyTo(task.spec());
-        var hostname = spec.container().naming().hostname();
+        var hostname = spec.container().dns().hostname();
         return new ContainerDefinition(
                 Labels.containerName(task),
                 task.key().task().value(),
@@ -171,19 +171,19 @@ public final class ContainerDefinitions {
         if (networks.isEmpty()) {
             return Optional.empty();
         }
-        var naming = task.spec().container().naming();
+        var dns = task.spec().container().dns();
         var text = new StringBuilder("nameserver ")
                 .append(networks.getFirst().gateway())
                 .append('\n');
         // Inherit no search domains on internal networks, where queries for external domains would get no response.
-        boolean internalOnly = naming.servers().isEmpty()
+        boolean internalOnly = dns.servers().isEmpty()
                 && networks.stream().allMatch(network -> network.spec().internal());
         var inherited = new ResolverDefaults(
                 internalOnly ? List.of() : defaults.search(),
                 defaults.options().stream()
                         .filter(IS_SERVICE_ONLY_OPTION.negate())
                         .toList());
-        var effective = new ResolverDefaults(naming.search(), naming.options()).or(inherited);
+        var effective = new ResolverDefaults(dns.search(), dns.options()).or(inherited);
         // A single dot means no search domains.
         var search = effective.search().stream()
                 .filter(domain -> !domain.equals("."))

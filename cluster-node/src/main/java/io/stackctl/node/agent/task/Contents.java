@@ -9,7 +9,7 @@ import io.stackctl.spec.archive.InvalidArchive;
 import io.stackctl.spec.archive.Manifest;
 import io.stackctl.view.AssignedFile;
 import io.stackctl.view.AssignedFile.ContentKey;
-import io.stackctl.view.NodePicture;
+import io.stackctl.view.DesiredNodeState;
 import io.stackctl.wire.StoredArchive;
 import java.io.IOException;
 import java.util.HashSet;
@@ -64,7 +64,7 @@ public final class Contents {
     }
 
     /** Adds the new contents and drops those that no task references. Must not be called concurrently. */
-    public void update(NodePicture nodeState, Map<ContentKey, Bytes> received) {
+    public void update(DesiredNodeState nodeState, Map<ContentKey, Bytes> received) {
         volumes.update(nodeState);
         var merged = new TreeMap<>(contents);
         merged.putAll(received);
@@ -75,7 +75,7 @@ public final class Contents {
         downloads.ifPresent(store -> dropUnusedLayers(nodeState, store));
     }
 
-    private void dropUnusedLayers(NodePicture nodeState, BlobStore store) {
+    private void dropUnusedLayers(DesiredNodeState nodeState, BlobStore store) {
         var largeArchives = nodeState.tasks().values().stream()
                 .flatMap(task -> task.files().stream())
                 .filter(file -> ArchiveConfigs.storedImage(file.reference()).isPresent())

@@ -128,7 +128,7 @@ public final class ListeningPortCheck {
         }
         // If the ports were visible before and are not now, the process has exited. The engine will report that.
         var found = ClientPorts.of(task, open.orElse(OpenPorts.NONE));
-        history.record(ports, found.reachable(), uptime, task.spec().pace().progressDeadline());
+        history.record(ports, found.reachable(), uptime, task.spec().timings().progressDeadline());
         boolean hasNoListener = ports.isEmpty() && open.isPresent() && found.isEmpty();
         ListeningPorts observed = hasNoListener ? ListeningPorts.NONE : observe(task, ports, found);
         Result result = judge(task, ports, observed, uptime.minus(start));
@@ -244,7 +244,7 @@ public final class ListeningPortCheck {
      * wait alone does not fail the task.
      */
     private static Duration waitLimit(TaskAssignment task) {
-        var half = task.spec().pace().progressDeadline().dividedBy(2);
+        var half = task.spec().timings().progressDeadline().dividedBy(2);
         return half.compareTo(AgentLimits.LISTEN_TIMEOUT) < 0 ? half : AgentLimits.LISTEN_TIMEOUT;
     }
 
@@ -254,7 +254,7 @@ public final class ListeningPortCheck {
             boolean isCutOff =
                     observed.reachable().isEmpty() && !observed.unreachable().isEmpty();
             boolean mayBeHeld = (isCutOff || joinsNetwork(task))
-                    && waited.compareTo(task.spec().pace().progressDeadline()) < 0;
+                    && waited.compareTo(task.spec().timings().progressDeadline()) < 0;
             if (mayBeHeld) {
                 return Optional.of(pollInterval(waited));
             }

@@ -3,7 +3,7 @@ package io.stackctl.node.agent.task;
 import io.stackctl.cluster.Table;
 import io.stackctl.cluster.TaskAddress;
 import io.stackctl.node.limits.AgentLimits;
-import io.stackctl.view.NodePicture;
+import io.stackctl.view.DesiredNodeState;
 import io.stackctl.view.TaskAssignment;
 import io.stackctl.wire.retry.Deadline;
 import java.util.Optional;
@@ -15,13 +15,13 @@ import java.util.Optional;
  */
 /** Tracks which tasks this node's DNS and published ports still route to, and which therefore cannot be stopped yet. */
 public final class LocalRoutingTracker {
-    private Optional<NodePicture> applied = Optional.empty();
+    private Optional<DesiredNodeState> applied = Optional.empty();
 
     /**
      * Records the state that is applied to DNS and load balancing, or that was applied when the previous daemon
      * stopped.
      */
-    public synchronized void update(NodePicture nodeState) {
+    public synchronized void update(DesiredNodeState nodeState) {
         applied = Optional.of(nodeState);
         notifyAll();
     }
@@ -40,7 +40,7 @@ public final class LocalRoutingTracker {
                                 .isEmpty());
     }
 
-    static boolean holdsPortsFor(NodePicture nodeState, TaskAssignment task) {
+    static boolean holdsPortsFor(DesiredNodeState nodeState, TaskAssignment task) {
         return isBackend(nodeState, task)
                 || nodeState.frontends().stream()
                         .filter(frontend -> frontend.service().equals(task.key().service()))
@@ -53,13 +53,13 @@ public final class LocalRoutingTracker {
                 .isPresent();
     }
 
-    private static boolean isBackend(NodePicture nodeState, TaskAssignment task) {
+    private static boolean isBackend(DesiredNodeState nodeState, TaskAssignment task) {
         return nodeState.frontends().stream()
                 .flatMap(frontend -> frontend.backends().stream())
                 .anyMatch(backend -> backend.task().equals(task.key()));
     }
 
-    private static boolean resolvesTo(NodePicture nodeState, TaskAddress task) {
+    private static boolean resolvesTo(DesiredNodeState nodeState, TaskAddress task) {
         boolean byServiceAddress = nodeState
                 .services()
                 .getOrDefault(task.network(), Table.empty())

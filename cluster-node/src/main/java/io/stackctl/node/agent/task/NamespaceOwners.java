@@ -7,7 +7,7 @@ import io.stackctl.node.docker.Labels;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.project.SharedNamespaces;
-import io.stackctl.view.NodePicture;
+import io.stackctl.view.DesiredNodeState;
 import io.stackctl.view.TaskAssignment;
 import java.util.Collection;
 import java.util.EnumMap;
@@ -21,7 +21,7 @@ public final class NamespaceOwners {
 
     private volatile Collection<TaskAssignment> tasks = List.of();
 
-    public void update(NodePicture nodeState) {
+    public void update(DesiredNodeState nodeState) {
         tasks = nodeState.tasks().values();
     }
 

@@ -4,7 +4,7 @@ import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.NetworkId;
 import io.stackctl.cluster.TaskKey;
 import io.stackctl.spec.project.SharedNamespaces;
-import io.stackctl.view.NodePicture;
+import io.stackctl.view.DesiredNodeState;
 import io.stackctl.view.TaskAssignment;
 import io.stackctl.wire.retry.Deadline;
 import java.time.Duration;
@@ -38,7 +38,7 @@ public final class NetworkReadiness {
      * Records that the state was applied to DNS and load balancing. {@code existing} holds the networks whose bridges
      * existed before it was applied.
      */
-    public synchronized void applied(NodePicture nodeState, Set<NetworkId> existing) {
+    public synchronized void applied(DesiredNodeState nodeState, Set<NetworkId> existing) {
         tasks = nodeState.tasks();
         networks = existing;
         notifyAll();

@@ -4,8 +4,8 @@ import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.TaskKey;
 import io.stackctl.node.dataplane.PortProbe;
 import io.stackctl.spec.PortSpec;
+import io.stackctl.view.DesiredNodeState;
 import io.stackctl.view.Frontend;
-import io.stackctl.view.NodePicture;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,7 +23,7 @@ public final class NodePublishedPorts {
         this.probe = probe;
     }
 
-    public void update(NodePicture nodeState) {
+    public void update(DesiredNodeState nodeState) {
         heldByOwnTask = nodeState::isHeldByOwnTask;
         frontends = nodeState.frontends().stream().collect(Collectors.groupingBy(Frontend::service));
     }

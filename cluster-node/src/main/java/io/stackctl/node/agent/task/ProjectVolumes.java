@@ -16,7 +16,7 @@ import io.stackctl.spec.archive.InvalidArchive;
 import io.stackctl.spec.archive.Manifest;
 import io.stackctl.spec.project.SourceLabel;
 import io.stackctl.view.AssignedFile;
-import io.stackctl.view.NodePicture;
+import io.stackctl.view.DesiredNodeState;
 import io.stackctl.view.TaskAssignment;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -42,13 +42,13 @@ final class ProjectVolumes {
     /** The archive that each volume last received from this process. Guarded by {@code this}. */
     private final Map<String, AssignedFile.ContentKey> appliedArchives = new HashMap<>();
 
-    private volatile Optional<NodePicture> desired = Optional.empty();
+    private volatile Optional<DesiredNodeState> desired = Optional.empty();
 
     private interface Change {
         void apply(VolumeWriter volume) throws IOException, InvalidArchive, RuntimeFailure;
     }
 
-    void update(NodePicture nodeState) {
+    void update(DesiredNodeState nodeState) {
         desired = Optional.of(nodeState);
     }
 

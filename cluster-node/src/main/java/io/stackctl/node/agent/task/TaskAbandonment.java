@@ -46,7 +46,7 @@ public final class TaskAbandonment {
         return written.flatMap(names -> names)
                 .findFirst()
                 .map(storage -> "it may still write to " + storage)
-                .or(() -> service.pace().lease().map(_ -> "its lease forbids a second instance"))
+                .or(() -> service.timings().lease().map(_ -> "its lease forbids a second instance"))
                 .map(reason -> reason + ", so the task ends only when the container exits or the node restarts");
     }
 }

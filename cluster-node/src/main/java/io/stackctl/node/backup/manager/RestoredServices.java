@@ -61,7 +61,7 @@ final class RestoredServices {
     private boolean hasSettled(ClusterState state, Service service) throws StatusException, InterruptedException {
         String name = service.name();
         RestoredService restored = RestoredService.of(state, service, copies, start);
-        if (restored.places().isEmpty()) {
+        if (restored.tasksBySlot().isEmpty()) {
             operation.warn("service " + name + " was not running"
                     + (service.stopped() ? "; start it with `stackctl start " + name + "`" : ""));
             return true;
@@ -70,7 +70,7 @@ final class RestoredServices {
             operation.reportStep("Starting " + name);
         }
         Instant now = start.plusNanos(System.nanoTime() - startNanos);
-        StartWatch.Result result = watch.observe(state.spec(service), restored.places(), now);
+        StartWatch.Result result = watch.observe(state.spec(service), restored.tasksBySlot(), now);
         if (result instanceof StartWatch.Failed(var task)) {
             throw Refusals.refused(failure(name, TaskFailureCause.whyNotUp(task)));
         }

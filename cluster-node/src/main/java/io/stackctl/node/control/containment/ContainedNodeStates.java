@@ -5,8 +5,8 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.Workload;
 import io.stackctl.node.metrics.Activity;
-import io.stackctl.view.PartialPictures;
-import io.stackctl.view.Pictures;
+import io.stackctl.view.DesiredNodeStates;
+import io.stackctl.view.PartialNodeStates;
 import io.stackctl.view.ViewGuard;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,11 +42,11 @@ public final class ContainedNodeStates {
     }
 
     /** Computes the desired node states from scratch. Returns empty after a bug that belongs to no workload. */
-    public Optional<Pictures> compute(ClusterState state) {
+    public Optional<DesiredNodeStates> compute(ClusterState state) {
         unattributedBug = Optional.empty();
         var nodeStates = Bug.attempt(
                 () -> {
-                    var complete = computeWithViewGuard(guard -> Pictures.of(state, guard));
+                    var complete = computeWithViewGuard(guard -> DesiredNodeStates.of(state, guard));
                     omittedWorkloads = new TreeMap<>();
                     return Optional.of(complete);
                 },
@@ -56,7 +56,7 @@ public final class ContainedNodeStates {
     }
 
     /** Like {@link #compute}, incrementally. */
-    public Optional<Pictures> next(Pictures before, ClusterState after, List<Change> changes) {
+    public Optional<DesiredNodeStates> next(DesiredNodeStates before, ClusterState after, List<Change> changes) {
         if (!omittedWorkloads.isEmpty()) {
             return compute(after);
         }
@@ -88,7 +88,7 @@ public final class ContainedNodeStates {
         omittedWorkloads.forEach((workload, bug) -> quarantines.report(state, workload, Activity.PUBLISH, bug));
     }
 
-    private Optional<Pictures> isolate(ClusterState state, Bug bug) {
+    private Optional<DesiredNodeStates> isolate(ClusterState state, Bug bug) {
         return Bug.attempt(
                 () -> {
                     Function<SortedSet<Workload>, Optional<Bug>> trial =
@@ -108,8 +108,8 @@ public final class ContainedNodeStates {
                 });
     }
 
-    private Pictures computeWithout(ClusterState state, SortedSet<Workload> skipped) {
-        return computeWithViewGuard(guard -> PartialPictures.without(state, skipped, guard));
+    private DesiredNodeStates computeWithout(ClusterState state, SortedSet<Workload> skipped) {
+        return computeWithViewGuard(guard -> PartialNodeStates.without(state, skipped, guard));
     }
 
     private List<Change> withRetries(ClusterState state, List<Change> changes) {
@@ -124,7 +124,7 @@ public final class ContainedNodeStates {
         return all;
     }
 
-    private Pictures computeWithViewGuard(Function<ViewGuard, Pictures> work) {
+    private DesiredNodeStates computeWithViewGuard(Function<ViewGuard, DesiredNodeStates> work) {
         var failed = new TreeMap<ServiceId, Bug>();
         var nodeStates = work.apply(new ViewGuard() {
             @Override

@@ -1,6 +1,6 @@
 package io.stackctl.node.control.loop;
 
-import io.stackctl.reconcile.Timetable;
+import io.stackctl.reconcile.ScheduleEvaluator;
 import io.stackctl.spec.CronExpression;
 import io.stackctl.spec.Schedule;
 import java.time.DateTimeException;
@@ -9,7 +9,7 @@ import java.time.ZoneId;
 import java.util.Optional;
 
 /** Evaluates crontab-style cron expressions in the time zones that Java supports. */
-public final class CronEvaluator implements Timetable {
+public final class CronEvaluator implements ScheduleEvaluator {
     @Override
     public Optional<Instant> next(Schedule schedule, Instant after) {
         try {

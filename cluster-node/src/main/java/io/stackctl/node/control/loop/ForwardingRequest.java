@@ -1,7 +1,7 @@
 package io.stackctl.node.control.loop;
 
-import io.stackctl.cluster.Answered;
 import io.stackctl.cluster.RequestId;
+import io.stackctl.cluster.RequestResult;
 
 /** Wraps another request, and keeps its ID, its reason and its reply to a retry. */
 public interface ForwardingRequest<T> extends Request<T> {
@@ -18,7 +18,7 @@ public interface ForwardingRequest<T> extends Request<T> {
     }
 
     @Override
-    default T replyToRetry(Answered result) {
+    default T replyToRetry(RequestResult result) {
         return request().replyToRetry(result);
     }
 }

@@ -39,7 +39,7 @@ final class NodeLiveness {
     private Instant latestFirstConnectionAt;
 
     /** The reconciler's view of {@link #records}. Kept sorted, because it is copied in every control loop iteration. */
-    private final SortedMap<NodeId, Observed.NodeSight> observations = new TreeMap<>();
+    private final SortedMap<NodeId, Observed.NodeObservation> observations = new TreeMap<>();
 
     /**
      * The leader's liveness record for a node.
@@ -147,7 +147,8 @@ final class NodeLiveness {
 
     private void record(NodeId node, LivenessRecord liveness) {
         records.put(node, liveness);
-        observations.put(node, new Observed.NodeSight(liveness.connected, liveness.applied, liveness.lastContact));
+        observations.put(
+                node, new Observed.NodeObservation(liveness.connected, liveness.applied, liveness.lastContact));
     }
 
     Observed observed(Instant now) {

@@ -12,9 +12,9 @@ import io.stackctl.node.control.containment.ContainedNodeStates;
 import io.stackctl.node.control.containment.Quarantines;
 import io.stackctl.node.metrics.Activity;
 import io.stackctl.node.store.Store;
+import io.stackctl.view.DesiredNodeStates;
 import io.stackctl.view.LastChanges;
-import io.stackctl.view.PartialPictures;
-import io.stackctl.view.Pictures;
+import io.stackctl.view.PartialNodeStates;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -37,7 +37,7 @@ public final class Publisher implements Store.Listener {
     private final ControlLoop loop;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition revisionChanged = lock.newCondition();
-    private volatile Pictures nodeStates = Pictures.of(ClusterState.EMPTY);
+    private volatile DesiredNodeStates nodeStates = DesiredNodeStates.of(ClusterState.EMPTY);
     private final UpdateRounds rounds = new UpdateRounds(this, System::nanoTime);
 
     /** Written before {@link #nodeStates}, so that it is never older than the node states that a reader has seen. */
@@ -77,7 +77,7 @@ public final class Publisher implements Store.Listener {
     }
 
     /** The latest state, with the desired node states derived from it. */
-    public Pictures nodeStates() {
+    public DesiredNodeStates nodeStates() {
         return nodeStates;
     }
 
@@ -110,7 +110,7 @@ public final class Publisher implements Store.Listener {
      *
      * @return the latest desired node states, in every case
      */
-    public Pictures awaitAfter(Revision seen, Duration timeout) throws InterruptedException {
+    public DesiredNodeStates awaitAfter(Revision seen, Duration timeout) throws InterruptedException {
         long remaining = timeout.toNanos();
         lock.lockInterruptibly();
         try {
@@ -135,7 +135,7 @@ public final class Publisher implements Store.Listener {
     }
 
     /** Whether the node's changes since {@code sent} may wait. A task that is about to serve waits for its own node. */
-    public boolean mayDefer(UpdateRounds.Round round, NodeId node, Pictures sent) {
+    public boolean mayDefer(UpdateRounds.Round round, NodeId node, DesiredNodeStates sent) {
         return round.canWait(node, sent) && !soonServing.tasks().containsValue(node);
     }
 
@@ -156,8 +156,8 @@ public final class Publisher implements Store.Listener {
             for (var change : changes) {
                 if (change instanceof Change.PutTask(var task)) {
                     candidates.add(task.key());
-                    anyLeaving |=
-                            !(task.serving() instanceof Serving.Pending) && !(task.serving() instanceof Serving.In);
+                    anyLeaving |= !(task.serving() instanceof Serving.Pending)
+                            && !(task.serving() instanceof Serving.InRotation);
                 }
             }
             for (var key : candidates) {
@@ -237,7 +237,7 @@ public final class Publisher implements Store.Listener {
     }
 
     /** A follower does not need desired node states, so only a leader that cannot compute them must stop. */
-    private void publish(ClusterState state, Optional<Pictures> next, LastChanges changes) {
+    private void publish(ClusterState state, Optional<DesiredNodeStates> next, LastChanges changes) {
         lastChanges = changes;
         if (!state.nodes().equals(nodeStates.state().nodes())) {
             managers = ManagerAddresses.of(state);
@@ -247,7 +247,7 @@ public final class Publisher implements Store.Listener {
             hasNodeStates = true;
         } else {
             hasNodeStates = false;
-            nodeStates = PartialPictures.withoutViews(state);
+            nodeStates = PartialNodeStates.withoutViews(state);
             containedStates
                     .unattributedBug()
                     .filter(_ -> leading)
@@ -273,7 +273,7 @@ public final class Publisher implements Store.Listener {
         }
     }
 
-    private void publish(ClusterState state, Optional<Pictures> next) {
+    private void publish(ClusterState state, Optional<DesiredNodeStates> next) {
         lastUrgent = state.revision();
         publish(state, next, LastChanges.everything(state.revision()));
     }

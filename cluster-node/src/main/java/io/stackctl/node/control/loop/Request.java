@@ -1,10 +1,10 @@
 package io.stackctl.node.control.loop;
 
-import io.stackctl.cluster.Answered;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Ids;
 import io.stackctl.cluster.RequestId;
+import io.stackctl.cluster.RequestResult;
 import io.stackctl.cluster.Revision;
 import java.time.Instant;
 import java.util.List;
@@ -26,7 +26,7 @@ public interface Request<T> {
     Planned<T> plan(ClusterState state, Context context);
 
     /** Returns the response to a retry of a request that was already applied. */
-    T replyToRetry(Answered result);
+    T replyToRetry(RequestResult result);
 
     /**
      * Inputs to planning other than the state.

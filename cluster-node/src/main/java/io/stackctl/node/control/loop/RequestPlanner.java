@@ -1,8 +1,8 @@
 package io.stackctl.node.control.loop;
 
-import io.stackctl.cluster.Answered;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.RequestResult;
 import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.Workload;
 import io.stackctl.node.control.containment.AffectedWorkloads;
@@ -36,7 +36,7 @@ final class RequestPlanner {
     }
 
     /** Responds to the retry of a request that was applied before. */
-    <T> void respondToRetry(Message.Submission<T> submission, Answered result) {
+    <T> void respondToRetry(Message.Submission<T> submission, RequestResult result) {
         respond(submission, () -> submission.request().replyToRetry(result));
     }
 

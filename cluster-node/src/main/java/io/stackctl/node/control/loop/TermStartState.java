@@ -3,9 +3,9 @@ package io.stackctl.node.control.loop;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Revision;
+import io.stackctl.view.DesiredNodeState;
+import io.stackctl.view.DesiredNodeStates;
 import io.stackctl.view.LastChanges;
-import io.stackctl.view.NodePicture;
-import io.stackctl.view.Pictures;
 import io.stackctl.wire.Build;
 import io.stackctl.wire.Nanos;
 import io.stackctl.wire.proto.ResumePoint;
@@ -41,12 +41,12 @@ public final class TermStartState {
     private volatile Optional<Start> start = Optional.empty();
 
     private static final class Start {
-        final Pictures nodeStates;
+        final DesiredNodeStates nodeStates;
         final LastChanges changes;
         final long[] revisionTimes;
         final Deadline retention = Deadline.after(RETENTION);
 
-        Start(Pictures nodeStates, LastChanges changes, long[] revisionTimes) {
+        Start(DesiredNodeStates nodeStates, LastChanges changes, long[] revisionTimes) {
             this.nodeStates = nodeStates;
             this.changes = changes;
             this.revisionTimes = revisionTimes.clone();
@@ -74,9 +74,9 @@ public final class TermStartState {
      * Returns the desired state that the node received at that resume point, if this manager can determine it with
      * certainty.
      */
-    public Optional<NodePicture> find(NodeId node, ResumePoint point) {
+    public Optional<DesiredNodeState> find(NodeId node, ResumePoint point) {
         return start.filter(known -> known.hasInHistory(point))
-                .flatMap(known -> Optional.of(known.nodeStates.picture(node))
+                .flatMap(known -> Optional.of(known.nodeStates.desiredState(node))
                         .filter(nodeState ->
                                 !known.changes.concern(atRevision(nodeState, new Revision(point.getRevision())))));
     }
@@ -85,8 +85,8 @@ public final class TermStartState {
         return Math.floorMod(revision, REMEMBERED_REVISIONS);
     }
 
-    private static NodePicture atRevision(NodePicture nodeState, Revision revision) {
-        return new NodePicture(
+    private static DesiredNodeState atRevision(DesiredNodeState nodeState, Revision revision) {
+        return new DesiredNodeState(
                 revision,
                 nodeState.node(),
                 nodeState.tasks(),
@@ -95,7 +95,7 @@ public final class TermStartState {
                 nodeState.frontends());
     }
 
-    void termStarted(Pictures nodeStates, LastChanges changes) {
+    void termStarted(DesiredNodeStates nodeStates, LastChanges changes) {
         start = Optional.of(new Start(nodeStates, changes, revisionTimes));
     }
 

@@ -6,9 +6,9 @@ import io.stackctl.cluster.Revision;
 import io.stackctl.node.limits.NodeLimits;
 import io.stackctl.node.limits.PollIntervals;
 import io.stackctl.view.Comparisons;
+import io.stackctl.view.DesiredNodeState;
+import io.stackctl.view.DesiredNodeStates;
 import io.stackctl.view.LastChanges;
-import io.stackctl.view.NodePicture;
-import io.stackctl.view.Pictures;
 import io.stackctl.wire.retry.Deadline;
 import java.time.Duration;
 import java.util.Collections;
@@ -32,8 +32,8 @@ public final class UpdateRounds {
     /** Keeps rounds short in a small cluster, whose few sessions cannot be the cause of the load. */
     private static final int MAX_MULTIPLE = 5;
 
-    private static final Round NONE =
-            new Round(Pictures.of(ClusterState.EMPTY), LastChanges.everything(Revision.ZERO), false, Revision.ZERO);
+    private static final Round NONE = new Round(
+            DesiredNodeStates.of(ClusterState.EMPTY), LastChanges.everything(Revision.ZERO), false, Revision.ZERO);
 
     /**
      * A state for sessions to send.
@@ -44,13 +44,13 @@ public final class UpdateRounds {
      * @param recent the part of {@code changes} that came after the revision {@code previous}
      */
     public record Round(
-            Pictures nodeStates,
+            DesiredNodeStates nodeStates,
             LastChanges changes,
             boolean sendable,
             Revision lastUrgent,
             Revision previous,
             LastChanges recent) {
-        Round(Pictures nodeStates, LastChanges changes, boolean sendable, Revision lastUrgent) {
+        Round(DesiredNodeStates nodeStates, LastChanges changes, boolean sendable, Revision lastUrgent) {
             this(nodeStates, changes, sendable, lastUrgent, Revision.ZERO, changes);
         }
 
@@ -59,12 +59,12 @@ public final class UpdateRounds {
         }
 
         /** Whether a desired node state that was still right in the revision {@code validThrough} may have changed. */
-        public boolean concerns(NodePicture known, Revision validThrough) {
+        public boolean concerns(DesiredNodeState known, Revision validThrough) {
             return (validThrough.compareTo(previous) >= 0 ? recent : changes).concern(known);
         }
 
         /** Whether the node's changes since {@code sent} may wait for a later round. Those to its own tasks never do. */
-        boolean canWait(NodeId node, Pictures sent) {
+        boolean canWait(NodeId node, DesiredNodeStates sent) {
             return maxDeferral().isPositive()
                     && lastUrgent.compareTo(sent.state().revision()) <= 0
                     && sent.byNode().get(node).equals(nodeStates.byNode().get(node));

@@ -40,7 +40,7 @@ final class UrgentChanges {
     }
 
     private static boolean canWait(Task before, Task after) {
-        boolean hasDrained = before.serving() instanceof Serving.Out;
+        boolean hasDrained = before.serving() instanceof Serving.OutOfRotation;
         boolean isDraining = before.isTerminating() && after.alive();
         boolean isToldToStart = before.phase() == Phase.READY && after.phase() == Phase.READY;
         return hasDrained || isDraining || isToldToStart;

@@ -1,10 +1,10 @@
 package io.stackctl.node.control.notify;
 
-import io.stackctl.cluster.Answered;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Ids;
 import io.stackctl.cluster.RequestId;
+import io.stackctl.cluster.RequestResult;
 import io.stackctl.cluster.Webhook;
 import io.stackctl.node.control.loop.Request;
 import io.stackctl.node.control.loop.RequestError;
@@ -43,7 +43,7 @@ final class WebhookRequests {
         }
 
         @Override
-        public Boolean replyToRetry(Answered result) {
+        public Boolean replyToRetry(RequestResult result) {
             return true;
         }
     }
@@ -69,7 +69,7 @@ final class WebhookRequests {
         }
 
         @Override
-        public List<String> replyToRetry(Answered result) {
+        public List<String> replyToRetry(RequestResult result) {
             return List.of();
         }
     }
@@ -91,7 +91,7 @@ final class WebhookRequests {
         }
 
         @Override
-        public Boolean replyToRetry(Answered result) {
+        public Boolean replyToRetry(RequestResult result) {
             return true;
         }
     }

@@ -1,10 +1,10 @@
 package io.stackctl.node.control.oidc;
 
-import io.stackctl.cluster.Answered;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Federation;
 import io.stackctl.cluster.RequestId;
+import io.stackctl.cluster.RequestResult;
 import io.stackctl.cluster.Trust;
 import io.stackctl.cluster.TrustRule;
 import io.stackctl.node.control.loop.Request;
@@ -59,7 +59,7 @@ final class FederationRequests {
         }
 
         @Override
-        public Boolean replyToRetry(Answered result) {
+        public Boolean replyToRetry(RequestResult result) {
             return true;
         }
     }
@@ -97,7 +97,7 @@ final class FederationRequests {
         }
 
         @Override
-        public List<String> replyToRetry(Answered result) {
+        public List<String> replyToRetry(RequestResult result) {
             return List.of();
         }
     }
@@ -172,7 +172,7 @@ final class FederationRequests {
         }
 
         @Override
-        public Boolean replyToRetry(Answered result) {
+        public Boolean replyToRetry(RequestResult result) {
             return true;
         }
     }

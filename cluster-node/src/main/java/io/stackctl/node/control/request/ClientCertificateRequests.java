@@ -1,11 +1,11 @@
 package io.stackctl.node.control.request;
 
-import io.stackctl.cluster.Answered;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClientId;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Grant;
 import io.stackctl.cluster.RequestId;
+import io.stackctl.cluster.RequestResult;
 import io.stackctl.cluster.Trust;
 import io.stackctl.node.control.loop.Request;
 import io.stackctl.node.control.loop.RequestError;
@@ -56,7 +56,7 @@ public final class ClientCertificateRequests {
         }
 
         @Override
-        public Boolean replyToRetry(Answered result) {
+        public Boolean replyToRetry(RequestResult result) {
             return true;
         }
     }
@@ -87,7 +87,7 @@ public final class ClientCertificateRequests {
         }
 
         @Override
-        public List<ContentRequests.Removal> replyToRetry(Answered result) {
+        public List<ContentRequests.Removal> replyToRetry(RequestResult result) {
             return ContentRequests.successfulRemovals(namesOrIds);
         }
     }
@@ -128,7 +128,7 @@ public final class ClientCertificateRequests {
         }
 
         @Override
-        public List<ContentRequests.Removal> replyToRetry(Answered result) {
+        public List<ContentRequests.Removal> replyToRetry(RequestResult result) {
             return ContentRequests.successfulRemovals(namesOrIds);
         }
     }

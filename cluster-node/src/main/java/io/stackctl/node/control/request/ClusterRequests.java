@@ -1,11 +1,11 @@
 package io.stackctl.node.control.request;
 
-import io.stackctl.cluster.Answered;
 import io.stackctl.cluster.Bytes;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.RequestId;
+import io.stackctl.cluster.RequestResult;
 import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.Trust;
 import io.stackctl.node.control.loop.Request;
@@ -120,7 +120,7 @@ public final class ClusterRequests {
         }
 
         @Override
-        public Revision replyToRetry(Answered result) {
+        public Revision replyToRetry(RequestResult result) {
             return result.revision();
         }
     }
@@ -147,7 +147,7 @@ public final class ClusterRequests {
         }
 
         @Override
-        public Boolean replyToRetry(Answered result) {
+        public Boolean replyToRetry(RequestResult result) {
             return true;
         }
     }
@@ -196,7 +196,7 @@ public final class ClusterRequests {
         }
 
         @Override
-        public Revision replyToRetry(Answered result) {
+        public Revision replyToRetry(RequestResult result) {
             return result.revision();
         }
     }
@@ -218,7 +218,7 @@ public final class ClusterRequests {
         }
 
         @Override
-        public Boolean replyToRetry(Answered result) {
+        public Boolean replyToRetry(RequestResult result) {
             return true;
         }
     }

@@ -1,11 +1,11 @@
 package io.stackctl.node.control.request;
 
-import io.stackctl.cluster.Answered;
 import io.stackctl.cluster.Bytes;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Limits;
 import io.stackctl.cluster.RequestId;
+import io.stackctl.cluster.RequestResult;
 import io.stackctl.node.control.loop.Request;
 import io.stackctl.node.control.loop.RequestError;
 import io.stackctl.plan.ContentPlans;
@@ -84,7 +84,7 @@ public final class ContentRequests {
         }
 
         @Override
-        public Optional<String> replyToRetry(Answered result) {
+        public Optional<String> replyToRetry(RequestResult result) {
             return Optional.empty();
         }
 
@@ -150,7 +150,7 @@ public final class ContentRequests {
         }
 
         @Override
-        public List<Removal> replyToRetry(Answered result) {
+        public List<Removal> replyToRetry(RequestResult result) {
             return successfulRemovals(namesOrIds);
         }
     }

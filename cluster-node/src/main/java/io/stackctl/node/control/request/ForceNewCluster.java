@@ -1,12 +1,12 @@
 package io.stackctl.node.control.request;
 
-import io.stackctl.cluster.Answered;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.PlainNetworks;
 import io.stackctl.cluster.RequestId;
+import io.stackctl.cluster.RequestResult;
 import io.stackctl.node.control.loop.Request;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -59,7 +59,7 @@ public record ForceNewCluster(RequestId id, NodeId survivor) implements Request<
 
     /** A retry returns no managers, because the state no longer records which were removed. */
     @Override
-    public List<Node> replyToRetry(Answered result) {
+    public List<Node> replyToRetry(RequestResult result) {
         return List.of();
     }
 }

@@ -1,6 +1,5 @@
 package io.stackctl.node.control.request;
 
-import io.stackctl.cluster.Answered;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.DataPath;
@@ -8,6 +7,7 @@ import io.stackctl.cluster.HostNetworks;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.RequestId;
+import io.stackctl.cluster.RequestResult;
 import io.stackctl.node.control.loop.ContentBudget;
 import io.stackctl.node.control.loop.Request;
 import io.stackctl.node.control.loop.RequestError;
@@ -106,7 +106,7 @@ public record JoinNode(
     }
 
     @Override
-    public Boolean replyToRetry(Answered result) {
+    public Boolean replyToRetry(RequestResult result) {
         return true;
     }
 }

@@ -1,8 +1,8 @@
 package io.stackctl.node.control.request;
 
-import io.stackctl.cluster.Answered;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.RequestId;
+import io.stackctl.cluster.RequestResult;
 import io.stackctl.node.control.loop.Request;
 import io.stackctl.plan.ContentLabels;
 import io.stackctl.plan.ContentPlans;
@@ -33,7 +33,7 @@ public record LabelContent(RequestId id, ObjectKind kind, String contentId, Sort
     }
 
     @Override
-    public String replyToRetry(Answered result) {
+    public String replyToRetry(RequestResult result) {
         return contentId;
     }
 }

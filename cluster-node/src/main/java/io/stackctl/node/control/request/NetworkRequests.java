@@ -1,9 +1,9 @@
 package io.stackctl.node.control.request;
 
-import io.stackctl.cluster.Answered;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.RequestId;
+import io.stackctl.cluster.RequestResult;
 import io.stackctl.node.control.loop.Request;
 import io.stackctl.node.control.loop.RequestError;
 import io.stackctl.plan.Consent;
@@ -58,7 +58,7 @@ public final class NetworkRequests {
         }
 
         @Override
-        public Optional<String> replyToRetry(Answered result) {
+        public Optional<String> replyToRetry(RequestResult result) {
             return Optional.empty();
         }
     }
@@ -96,7 +96,7 @@ public final class NetworkRequests {
         }
 
         @Override
-        public List<ContentRequests.Removal> replyToRetry(Answered result) {
+        public List<ContentRequests.Removal> replyToRetry(RequestResult result) {
             return ContentRequests.successfulRemovals(namesOrIds);
         }
     }

@@ -1,6 +1,5 @@
 package io.stackctl.node.control.request;
 
-import io.stackctl.cluster.Answered;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Node;
@@ -8,6 +7,7 @@ import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.NodesNamed;
 import io.stackctl.cluster.PlainNetworks;
 import io.stackctl.cluster.RequestId;
+import io.stackctl.cluster.RequestResult;
 import io.stackctl.cluster.Trust;
 import io.stackctl.node.control.loop.ContentBudget;
 import io.stackctl.node.control.loop.LogFormatSelector;
@@ -116,7 +116,7 @@ public final class NodeRequests {
         }
 
         @Override
-        public UpdateResult replyToRetry(Answered result) {
+        public UpdateResult replyToRetry(RequestResult result) {
             return new UpdateResult(node, true);
         }
     }
@@ -201,7 +201,7 @@ public final class NodeRequests {
         }
 
         @Override
-        public String replyToRetry(Answered result) {
+        public String replyToRetry(RequestResult result) {
             return node;
         }
     }

@@ -1,9 +1,9 @@
 package io.stackctl.node.control.request;
 
-import io.stackctl.cluster.Answered;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.RequestId;
+import io.stackctl.cluster.RequestResult;
 import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.ServiceId;
@@ -68,7 +68,7 @@ public record OperateServices(RequestId id, ServiceOperations.Operation operatio
     }
 
     @Override
-    public Result replyToRetry(Answered result) {
+    public Result replyToRetry(RequestResult result) {
         return new Result(result.revision(), Optional.empty());
     }
 }

@@ -1,10 +1,10 @@
 package io.stackctl.node.control.request;
 
-import io.stackctl.cluster.Answered;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.RequestId;
+import io.stackctl.cluster.RequestResult;
 import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.Service;
 import io.stackctl.node.control.loop.Request;
@@ -86,7 +86,7 @@ public record RebalanceServices(RequestId id, List<String> names, boolean dryRun
     }
 
     @Override
-    public Result replyToRetry(Answered result) {
+    public Result replyToRetry(RequestResult result) {
         return new Result(result.revision(), List.of(), List.of());
     }
 }

@@ -1,9 +1,9 @@
 package io.stackctl.node.control.request;
 
-import io.stackctl.cluster.Answered;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.RequestId;
+import io.stackctl.cluster.RequestResult;
 import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.TaskKey;
 import io.stackctl.node.control.loop.Request;
@@ -26,7 +26,7 @@ public record RecordTaskAccess(RequestId id, TaskKey task, String operation, Str
     }
 
     @Override
-    public Revision replyToRetry(Answered result) {
+    public Revision replyToRetry(RequestResult result) {
         return result.revision();
     }
 }

@@ -1,10 +1,10 @@
 package io.stackctl.node.control.request;
 
-import io.stackctl.cluster.Answered;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.RequestId;
+import io.stackctl.cluster.RequestResult;
 import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.SealedLogin;
 import io.stackctl.cluster.Service;
@@ -45,7 +45,7 @@ public final class ServiceRequests {
             List<PlanStep> steps,
             boolean changed,
             List<String> warnings) {
-        static Result ofRetry(Answered result) {
+        static Result ofRetry(RequestResult result) {
             return new Result(result.revision(), Optional.empty(), List.of(), true, List.of());
         }
     }
@@ -81,7 +81,7 @@ public final class ServiceRequests {
         }
 
         @Override
-        public Result replyToRetry(Answered result) {
+        public Result replyToRetry(RequestResult result) {
             return Result.ofRetry(result);
         }
     }
@@ -147,7 +147,7 @@ public final class ServiceRequests {
         }
 
         @Override
-        public Result replyToRetry(Answered result) {
+        public Result replyToRetry(RequestResult result) {
             return Result.ofRetry(result);
         }
     }
@@ -183,7 +183,7 @@ public final class ServiceRequests {
         }
 
         @Override
-        public Result replyToRetry(Answered result) {
+        public Result replyToRetry(RequestResult result) {
             return Result.ofRetry(result);
         }
     }
@@ -216,7 +216,7 @@ public final class ServiceRequests {
         }
 
         @Override
-        public List<ContentRequests.Removal> replyToRetry(Answered result) {
+        public List<ContentRequests.Removal> replyToRetry(RequestResult result) {
             return ContentRequests.successfulRemovals(namesOrIds);
         }
     }

@@ -1,9 +1,9 @@
 package io.stackctl.node.control.request;
 
-import io.stackctl.cluster.Answered;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.RequestId;
+import io.stackctl.cluster.RequestResult;
 import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.SealedLogin;
 import io.stackctl.cluster.reason.RevisionOrigin;
@@ -48,7 +48,7 @@ public final class StackRequests {
             Optional<StackPlan> plan,
             Optional<ClusterState> before,
             Optional<Instant> firstAppliedAt) {
-        static Deployed ofRetry(Answered result) {
+        static Deployed ofRetry(RequestResult result) {
             return new Deployed(result.revision(), Optional.empty(), Optional.empty(), Optional.of(result.at()));
         }
     }
@@ -150,7 +150,7 @@ public final class StackRequests {
         }
 
         @Override
-        public Deployed replyToRetry(Answered result) {
+        public Deployed replyToRetry(RequestResult result) {
             return Deployed.ofRetry(result);
         }
     }
@@ -197,7 +197,7 @@ public final class StackRequests {
         }
 
         @Override
-        public Deployed replyToRetry(Answered result) {
+        public Deployed replyToRetry(RequestResult result) {
             return Deployed.ofRetry(result);
         }
     }
@@ -245,7 +245,7 @@ public final class StackRequests {
         }
 
         @Override
-        public Removed replyToRetry(Answered result) {
+        public Removed replyToRetry(RequestResult result) {
             return new Removed(result.revision(), List.of());
         }
     }

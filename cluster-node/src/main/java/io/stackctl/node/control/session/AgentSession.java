@@ -15,8 +15,8 @@ import io.stackctl.node.limits.Limits;
 import io.stackctl.node.limits.NodeLimits;
 import io.stackctl.node.limits.PollIntervals;
 import io.stackctl.node.metrics.Activity;
-import io.stackctl.view.NodePicture;
-import io.stackctl.view.Pictures;
+import io.stackctl.view.DesiredNodeState;
+import io.stackctl.view.DesiredNodeStates;
 import io.stackctl.wire.FieldFormats;
 import io.stackctl.wire.Nanos;
 import io.stackctl.wire.proto.Assignments;
@@ -67,7 +67,7 @@ public final class AgentSession {
     private Optional<Deadline> deferredUntil = Optional.empty();
 
     /** {@code source} is the latest state that is known to give the node {@code nodeState}. */
-    private record SentState(NodePicture nodeState, Pictures source) {
+    private record SentState(DesiredNodeState nodeState, DesiredNodeStates source) {
         Revision validThrough() {
             return source.state().revision();
         }
@@ -212,7 +212,7 @@ public final class AgentSession {
      * Returns the heartbeat interval for the node. While no desired node states are computed, as in safe mode, the node
      * may have leased tasks that are not visible here, so the short standard interval applies.
      */
-    private Duration desiredHeartbeat(Pictures nodeStates) {
+    private Duration desiredHeartbeat(DesiredNodeStates nodeStates) {
         return publisher.hasNodeStates()
                 ? HeartbeatInterval.scaledToClusterSize(nodeStates, leases)
                 : HeartbeatInterval.standard(nodeStates.state());
@@ -355,7 +355,7 @@ public final class AgentSession {
     }
 
     /** Returns false if the session has ended, which includes the removal of the node. */
-    private boolean sendMembership(Pictures nodeStates) throws InterruptedException {
+    private boolean sendMembership(DesiredNodeStates nodeStates) throws InterruptedException {
         var state = nodeStates.state();
         var self = state.nodes().get(node);
         if (self.isEmpty()) {
@@ -451,7 +451,7 @@ public final class AgentSession {
      * Until the reconnection of a down node is committed, a transaction that replaces its leased tasks may be in
      * flight. The node's assignments must wait until then, or it would start a task that is being replaced.
      */
-    private boolean leasedTasksMayBeReplaced(Pictures nodeStates) {
+    private boolean leasedTasksMayBeReplaced(DesiredNodeStates nodeStates) {
         return nodeStates
                         .state()
                         .nodes()
@@ -496,15 +496,15 @@ public final class AgentSession {
         }
     }
 
-    private Optional<Assignments> nextAssignments(Pictures nodeStates) {
+    private Optional<Assignments> nextAssignments(DesiredNodeStates nodeStates) {
         var previous = lastSentState;
         lastSentState = Optional.empty();
         var offered = resumePoint;
         resumePoint = Optional.empty();
         offered.ifPresent(point -> assignments.resumeFrom(publisher.termStart().find(node, point)));
-        var nodeState = previous.map(sent -> nodeStates.pictureAfter(
+        var nodeState = previous.map(sent -> nodeStates.desiredStateAfter(
                         sent.source(), sent.nodeState(), publisher.rounds().comparisons()))
-                .orElseGet(() -> nodeStates.picture(node));
+                .orElseGet(() -> nodeStates.desiredState(node));
         var update = assignments.next(nodeState, nodeStates.state());
         lastSentState = Optional.of(new SentState(nodeState, nodeStates)).filter(_ -> assignments.isComplete());
         return update;

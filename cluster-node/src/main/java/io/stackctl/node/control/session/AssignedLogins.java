@@ -6,7 +6,7 @@ import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.ServiceLogins;
 import io.stackctl.node.control.request.LoginVault;
 import io.stackctl.spec.Immutable;
-import io.stackctl.view.NodePicture;
+import io.stackctl.view.DesiredNodeState;
 import io.stackctl.wire.proto.Assignments;
 import io.stackctl.wire.proto.RegistryLoginMessage;
 import java.util.SortedMap;
@@ -17,7 +17,7 @@ public final class AssignedLogins {
     private AssignedLogins() {}
 
     /** Returns the credentials, still encrypted. */
-    public static SortedMap<ServiceId, ServiceLogins> of(ClusterState state, NodePicture nodeState) {
+    public static SortedMap<ServiceId, ServiceLogins> of(ClusterState state, DesiredNodeState nodeState) {
         if (state.logins().isEmpty()) {
             return Immutable.emptyMap();
         }

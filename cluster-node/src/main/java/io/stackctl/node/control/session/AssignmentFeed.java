@@ -10,8 +10,8 @@ import io.stackctl.node.store.LogFormat;
 import io.stackctl.spec.Immutable;
 import io.stackctl.view.AssignedFile;
 import io.stackctl.view.Comparisons;
-import io.stackctl.view.NodePicture;
-import io.stackctl.view.PictureDelta;
+import io.stackctl.view.DesiredNodeState;
+import io.stackctl.view.NodeStateDelta;
 import io.stackctl.wire.DesiredNodeStateCodec;
 import io.stackctl.wire.FieldFormats;
 import io.stackctl.wire.proto.Assignments;
@@ -30,7 +30,7 @@ final class AssignmentFeed {
     private final int maxLogFormat;
     private final Comparisons comparisons;
     private final ContentChunks contents = new ContentChunks();
-    private Optional<NodePicture> lastSent = Optional.empty();
+    private Optional<DesiredNodeState> lastSent = Optional.empty();
     private SortedMap<ServiceId, ServiceLogins> sentLogins = Immutable.emptyMap();
     private long sequence;
     private boolean complete;
@@ -58,7 +58,7 @@ final class AssignmentFeed {
      * Enables resume points. {@code known} is the desired node state that the agent already has. Call this before the
      * first message.
      */
-    void resumeFrom(Optional<NodePicture> known) {
+    void resumeFrom(Optional<DesiredNodeState> known) {
         sendsResumePoints = true;
         lastSent = known;
     }
@@ -72,7 +72,7 @@ final class AssignmentFeed {
     }
 
     /** Returns empty if this desired node state has no changes for the node. */
-    Optional<Assignments> next(NodePicture nodeState, ClusterState state) {
+    Optional<Assignments> next(DesiredNodeState nodeState, ClusterState state) {
         complete = false;
         var logins = AssignedLogins.of(state, nodeState);
         if (!undecryptableContents.isEmpty()) {
@@ -98,7 +98,7 @@ final class AssignmentFeed {
     }
 
     private Optional<Assignments> nextOmittingUnsendable(
-            NodePicture nodeState, SortedMap<ServiceId, ServiceLogins> logins, ClusterState state) {
+            DesiredNodeState nodeState, SortedMap<ServiceId, ServiceLogins> logins, ClusterState state) {
         var encodable = guard.encodable(nodeState, lastSent, state);
         var undecryptable = guard.undecryptable(unsentContents(contentsOf(Optional.of(encodable))), encodable, state);
         return next(encodable, guard.decryptable(logins, state), undecryptable, state);
@@ -106,13 +106,13 @@ final class AssignmentFeed {
 
     /** Counts nothing as sent unless the whole message was built. */
     private Optional<Assignments> next(
-            NodePicture nodeState,
+            DesiredNodeState nodeState,
             SortedMap<ServiceId, ServiceLogins> logins,
             SortedSet<AssignedFile.ContentKey> undecryptable,
             ClusterState state) {
-        var delta = lastSent.map(before -> PictureDelta.inDetail(before, nodeState, comparisons));
+        var delta = lastSent.map(before -> NodeStateDelta.inDetail(before, nodeState, comparisons));
         boolean credentialsUnchanged = logins.equals(sentLogins);
-        boolean unchanged = delta.filter(PictureDelta::isEmpty).isPresent()
+        boolean unchanged = delta.filter(NodeStateDelta::isEmpty).isPresent()
                 && credentialsUnchanged
                 && undecryptable.equals(undecryptableContents);
         // Send the first message of a resumed session even without changes, to confirm that the agent's state is
@@ -121,8 +121,8 @@ final class AssignmentFeed {
         if (unchanged && !resumed) {
             return Optional.empty();
         }
-        var message = delta.map(changes ->
-                        DesiredNodeStateCodec.toMessage(changes, lastSent.flatMap(NodePicture::transit), comparisons))
+        var message = delta.map(changes -> DesiredNodeStateCodec.toMessage(
+                        changes, lastSent.flatMap(DesiredNodeState::transit), comparisons))
                 .orElseGet(() -> DesiredNodeStateCodec.toMessage(nodeState, comparisons));
         if (!credentialsUnchanged) {
             AssignedLogins.add(message, logins, state);
@@ -163,7 +163,7 @@ final class AssignmentFeed {
      * Returns the secrets and configs that the tasks need. A node discards those that its desired state no longer
      * references, so they must be sent again if needed later.
      */
-    private static SortedSet<AssignedFile.ContentKey> contentsOf(Optional<NodePicture> nodeState) {
+    private static SortedSet<AssignedFile.ContentKey> contentsOf(Optional<DesiredNodeState> nodeState) {
         var keys = new TreeSet<AssignedFile.ContentKey>();
         nodeState.ifPresent(state ->
                 state.tasks().values().forEach(task -> task.files().forEach(file -> keys.add(file.content()))));

@@ -10,8 +10,8 @@ import io.stackctl.node.control.containment.Quarantines;
 import io.stackctl.node.metrics.Activity;
 import io.stackctl.spec.ImageRegistry;
 import io.stackctl.view.AssignedFile;
+import io.stackctl.view.DesiredNodeState;
 import io.stackctl.view.FallbackAssignments;
-import io.stackctl.view.NodePicture;
 import io.stackctl.view.TaskAssignment;
 import io.stackctl.wire.DesiredNodeStateCodec;
 import io.stackctl.wire.proto.Assignments;
@@ -41,7 +41,7 @@ final class AssignmentGuard {
      *
      * @param sent the state that the node already has
      */
-    NodePicture encodable(NodePicture nodeState, Optional<NodePicture> sent, ClusterState state) {
+    DesiredNodeState encodable(DesiredNodeState nodeState, Optional<DesiredNodeState> sent, ClusterState state) {
         var tasks = new TreeMap<>(nodeState.tasks());
         for (var assignment : nodeState.tasks().values()) {
             encodingBug(nodeState, assignment).ifPresent(bug -> {
@@ -65,7 +65,7 @@ final class AssignmentGuard {
                 }
             });
         }
-        return new NodePicture(
+        return new DesiredNodeState(
                 nodeState.revision(),
                 nodeState.node(),
                 tasks,
@@ -77,8 +77,8 @@ final class AssignmentGuard {
                 nodeState.services());
     }
 
-    private static Optional<Bug> encodingBug(NodePicture nodeState, TaskAssignment task) {
-        var isolated = new NodePicture(
+    private static Optional<Bug> encodingBug(DesiredNodeState nodeState, TaskAssignment task) {
+        var isolated = new DesiredNodeState(
                 nodeState.revision(),
                 nodeState.node(),
                 new TreeMap<>(Map.of(task.key(), task)),
@@ -122,7 +122,7 @@ final class AssignmentGuard {
      * that task's secrets and configs.
      */
     SortedSet<AssignedFile.ContentKey> undecryptable(
-            Collection<AssignedFile.ContentKey> keys, NodePicture nodeState, ClusterState state) {
+            Collection<AssignedFile.ContentKey> keys, DesiredNodeState nodeState, ClusterState state) {
         var failing = new TreeSet<AssignedFile.ContentKey>();
         for (var key : keys) {
             Bug.catching(() -> new Contents(state).read(key)).ifPresent(bug -> {

@@ -3,7 +3,7 @@ package io.stackctl.node.control.session;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.node.limits.Limits;
 import io.stackctl.node.limits.NodeLimits;
-import io.stackctl.view.Pictures;
+import io.stackctl.view.DesiredNodeStates;
 import java.time.Duration;
 
 /**
@@ -24,7 +24,7 @@ final class HeartbeatInterval {
      * Returns the interval for a node that supports the longer intervals of large clusters. A node with leases keeps the
      * standard interval: heartbeats renew leases, whose duration does not grow with the cluster.
      */
-    static Duration scaledToClusterSize(Pictures nodeStates, LeasedTasks leases) {
+    static Duration scaledToClusterSize(DesiredNodeStates nodeStates, LeasedTasks leases) {
         var scaled = NodeLimits.heartbeatInterval(nodeStates.state().nodes().size());
         return scaled.equals(Limits.HEARTBEAT_INTERVAL) || leases.anyIn(nodeStates)
                 ? standard(nodeStates.state())

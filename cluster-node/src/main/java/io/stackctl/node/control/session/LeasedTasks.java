@@ -3,7 +3,7 @@ package io.stackctl.node.control.session;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Table;
 import io.stackctl.cluster.TaskKey;
-import io.stackctl.view.Pictures;
+import io.stackctl.view.DesiredNodeStates;
 import io.stackctl.view.TaskAssignment;
 import java.util.HashSet;
 import java.util.Set;
@@ -18,7 +18,7 @@ final class LeasedTasks {
         this.node = node;
     }
 
-    boolean anyIn(Pictures nodeStates) {
+    boolean anyIn(DesiredNodeStates nodeStates) {
         var current = nodeStates.byNode().get(node).orElse(Table.empty());
         known.forEachChange(current, this::put, leased::remove);
         known = current;
@@ -26,7 +26,7 @@ final class LeasedTasks {
     }
 
     private void put(TaskKey key, TaskAssignment task) {
-        if (task.spec().pace().lease().isPresent()) {
+        if (task.spec().timings().lease().isPresent()) {
             leased.add(key);
         } else {
             leased.remove(key);

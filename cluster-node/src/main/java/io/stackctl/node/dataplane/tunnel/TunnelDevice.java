@@ -6,7 +6,7 @@ import io.stackctl.cluster.Table;
 import io.stackctl.node.docker.network.Bridge;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.spec.Ipv6Subnet;
-import io.stackctl.view.NodePicture;
+import io.stackctl.view.DesiredNodeState;
 import io.stackctl.view.Tunnel;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -55,8 +55,8 @@ final class TunnelDevice {
     }
 
     /** Returns the UDP ports and the local address, which cannot be changed on an existing device. */
-    static List<String> immutableSettings(Optional<NodePicture> state) {
-        return state.flatMap(NodePicture::transit)
+    static List<String> immutableSettings(Optional<DesiredNodeState> state) {
+        return state.flatMap(DesiredNodeState::transit)
                 .map(transit -> List.of(
                         Integer.toString(transit.port()),
                         Integer.toString(transit.wireguardPort()),

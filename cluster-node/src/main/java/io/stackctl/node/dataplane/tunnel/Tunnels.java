@@ -5,8 +5,8 @@ import io.stackctl.cluster.NetworkId;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Table;
 import io.stackctl.spec.Ipv4Address;
+import io.stackctl.view.DesiredNodeState;
 import io.stackctl.view.NetworkAssignment;
-import io.stackctl.view.NodePicture;
 import io.stackctl.view.Transit;
 import java.io.IOException;
 import java.time.Instant;
@@ -46,7 +46,7 @@ public final class Tunnels implements NetworkJoiner {
 
     private final Map<NetworkId, ForwardingEntries> forwardingByNetwork = new HashMap<>();
     private final Map<NetworkId, RemoteAddresses> remoteAddresses = new HashMap<>();
-    private Optional<NodePicture> latest = Optional.empty();
+    private Optional<DesiredNodeState> latest = Optional.empty();
     /** True until a manager has confirmed that {@link #latest} is still current. */
     private boolean stateIsUnconfirmed;
 
@@ -163,7 +163,7 @@ public final class Tunnels implements NetworkJoiner {
 
     /** Returns the transit network, which exists once there are several nodes. */
     private Optional<Transit> transitNetwork() {
-        return latest.flatMap(NodePicture::transit)
+        return latest.flatMap(DesiredNodeState::transit)
                 .filter(transit -> transit.nodes().containsKey(transit.own()));
     }
 
@@ -234,7 +234,7 @@ public final class Tunnels implements NetworkJoiner {
      *
      * @throws IOException if a step failed; all other steps are still applied
      */
-    public synchronized void apply(NodePicture nodeState) throws IOException {
+    public synchronized void apply(DesiredNodeState nodeState) throws IOException {
         stateIsUnconfirmed = false;
         applyAll(nodeState);
     }
@@ -243,12 +243,12 @@ public final class Tunnels implements NetworkJoiner {
      * Applies the state that an earlier run of the daemon saved to disk. Another host may have received this host's
      * address since then.
      */
-    public synchronized void resume(NodePicture nodeState) throws IOException {
+    public synchronized void resume(DesiredNodeState nodeState) throws IOException {
         stateIsUnconfirmed = true;
         applyAll(nodeState);
     }
 
-    private void applyAll(NodePicture nodeState) throws IOException {
+    private void applyAll(DesiredNodeState nodeState) throws IOException {
         boolean first = latest.isEmpty();
         if (!TunnelDevice.immutableSettings(latest).equals(TunnelDevice.immutableSettings(Optional.of(nodeState)))) {
             // The port, and this node's address for encrypted networks, are fixed when a device is created, so
@@ -285,7 +285,7 @@ public final class Tunnels implements NetworkJoiner {
         failures.throwFirst();
     }
 
-    private void applyTransit(NodePicture nodeState) throws IOException {
+    private void applyTransit(DesiredNodeState nodeState) throws IOException {
         if (nodeState.transit().filter(TransitDevice::hasRemoteHosts).isPresent()
                 && ip.isPresent()
                 && fdb.isPresent()) {
@@ -312,7 +312,7 @@ public final class Tunnels implements NetworkJoiner {
 
     /** Whether there are nodes on other hosts; empty until the managers have sent that information. */
     public synchronized Optional<Boolean> hasRemoteHosts() {
-        return latest.flatMap(NodePicture::transit).map(TransitDevice::hasRemoteHosts);
+        return latest.flatMap(DesiredNodeState::transit).map(TransitDevice::hasRemoteHosts);
     }
 
     /**
@@ -358,7 +358,7 @@ public final class Tunnels implements NetworkJoiner {
         removeAllExcept(List.of());
     }
 
-    private void applyForwarding(NetworkId network, NodePicture nodeState) throws IOException {
+    private void applyForwarding(NetworkId network, DesiredNodeState nodeState) throws IOException {
         var localNode = nodeState.transit().map(transit -> transit.nodes().get(transit.own()));
         var next = remoteAddresses
                 .getOrDefault(network, RemoteAddresses.NONE)
@@ -374,7 +374,7 @@ public final class Tunnels implements NetworkJoiner {
         }
     }
 
-    private static List<Ipv4Address> localAddresses(NetworkId network, NodePicture nodeState) {
+    private static List<Ipv4Address> localAddresses(NetworkId network, DesiredNodeState nodeState) {
         return nodeState.transit().isPresent()
                 ? List.of()
                 : Stream.concat(

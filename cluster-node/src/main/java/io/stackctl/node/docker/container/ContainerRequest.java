@@ -42,7 +42,7 @@ public final class ContainerRequest {
         }
         putStrings(body, "Env", definition.environment());
         definition.hostname().ifPresent(name -> body.put("Hostname", name));
-        spec.naming().domain().ifPresent(domain -> body.put("Domainname", domain));
+        spec.dns().domain().ifPresent(domain -> body.put("Domainname", domain));
         spec.stopSignal().ifPresent(signal -> body.put("StopSignal", signal));
         body.put("StopTimeout", seconds(spec.stopGrace()));
         body.set("Labels", map(definition.labels()));
@@ -191,7 +191,7 @@ public final class ContainerRequest {
         putStrings(
                 host,
                 "ExtraHosts",
-                spec.naming().hosts().stream()
+                spec.dns().hosts().stream()
                         .map(entry -> entry.name() + ":" + entry.address())
                         .toList());
         spec.logDriver()
@@ -213,10 +213,10 @@ public final class ContainerRequest {
             }
             case Networking.Predefined(var mode) -> {
                 host.put("NetworkMode", mode);
-                var naming = definition.spec().container().naming();
-                putStrings(host, "Dns", naming.servers());
-                putStrings(host, "DnsSearch", naming.search());
-                putStrings(host, "DnsOptions", naming.options());
+                var dns = definition.spec().container().dns();
+                putStrings(host, "Dns", dns.servers());
+                putStrings(host, "DnsSearch", dns.search());
+                putStrings(host, "DnsOptions", dns.options());
             }
         }
     }

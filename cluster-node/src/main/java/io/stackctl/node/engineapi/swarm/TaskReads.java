@@ -163,7 +163,7 @@ final class TaskReads {
         var desired = switch (task.serving()) {
             case Serving.Leaving leaving -> leaving.end();
             case Serving.Draining draining -> draining.end();
-            case Serving.Pending _, Serving.In _, Serving.Out _ -> task.desired();
+            case Serving.Pending _, Serving.InRotation _, Serving.OutOfRotation _ -> task.desired();
         };
         return (task.shouldRun() ? desired : task.desired()).name().toLowerCase(Locale.ROOT);
     }

@@ -1,9 +1,9 @@
 package io.stackctl.node.image.manager;
 
-import io.stackctl.cluster.Answered;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.RequestId;
+import io.stackctl.cluster.RequestResult;
 import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.StoredImage;
 import io.stackctl.node.control.loop.Request;
@@ -46,7 +46,7 @@ final class ImageRequests {
         }
 
         @Override
-        public Revision replyToRetry(Answered result) {
+        public Revision replyToRetry(RequestResult result) {
             return result.revision();
         }
     }
@@ -116,7 +116,7 @@ final class ImageRequests {
         }
 
         @Override
-        public Revision replyToRetry(Answered result) {
+        public Revision replyToRetry(RequestResult result) {
             return result.revision();
         }
     }
@@ -134,7 +134,7 @@ final class ImageRequests {
         }
 
         @Override
-        public Revision replyToRetry(Answered result) {
+        public Revision replyToRetry(RequestResult result) {
             return result.revision();
         }
     }

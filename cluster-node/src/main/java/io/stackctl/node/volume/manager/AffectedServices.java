@@ -12,7 +12,7 @@ import io.stackctl.rollout.ServiceVerdict;
 import io.stackctl.rollout.SlotHealth;
 import io.stackctl.rollout.StartWatch;
 import io.stackctl.schedule.Constraints;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import io.stackctl.schedule.Slots;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.storage.VolumeRemedies;
@@ -119,7 +119,7 @@ final class AffectedServices {
         if (spec == null) {
             throw Refusals.refused(failure(service.name(), "its spec is missing"));
         }
-        Slots slots = Slots.of(service, spec, Place.all(state.tasks().of(service.id())), state.nodes());
+        Slots slots = Slots.of(service, spec, SlotTasks.all(state.tasks().of(service.id())), state.nodes());
         if (service.removing() || slots.wanted() == 0) {
             return true;
         }
@@ -128,8 +128,8 @@ final class AffectedServices {
             client.warn("service " + service.name() + " still waits: " + missing.get());
             return true;
         }
-        List<Place> affected = slots.kept().stream()
-                .filter(place -> isAffected(spec, ServiceVerdict.currentTask(place), start, now))
+        List<SlotTasks> affected = slots.kept().stream()
+                .filter(slotTasks -> isAffected(spec, ServiceVerdict.currentTask(slotTasks), start, now))
                 .toList();
         // If no task gets to the target, the other slots have the reason.
         StartWatch.Result result = watch.observe(spec, affected.isEmpty() ? slots.kept() : affected, now);

@@ -2,9 +2,9 @@ package io.stackctl.node.volume.manager;
 
 import io.grpc.StatusException;
 import io.stackctl.backup.BackupSchedule;
-import io.stackctl.cluster.Answered;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.RequestId;
+import io.stackctl.cluster.RequestResult;
 import io.stackctl.cluster.Revision;
 import io.stackctl.node.control.loop.ControlLoop;
 import io.stackctl.node.control.loop.Publisher;
@@ -71,7 +71,7 @@ public record ChangeVolumes(
     }
 
     @Override
-    public Revision replyToRetry(Answered result) {
+    public Revision replyToRetry(RequestResult result) {
         return result.revision();
     }
 }

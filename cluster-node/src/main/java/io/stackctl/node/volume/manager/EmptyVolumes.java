@@ -5,7 +5,7 @@ import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Task;
 import io.stackctl.plan.DataLoss;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import io.stackctl.wire.proto.DataLossMessage;
 import io.stackctl.wire.proto.VolumeQuery;
 import java.util.List;
@@ -87,8 +87,8 @@ final class EmptyVolumes {
         return state.services()
                 .values()
                 .filter(service -> service.name().equals(loss.getService()))
-                .flatMap(service -> Place.all(state.tasks().of(service.id())).stream())
-                .flatMap(place -> Stream.concat(place.occupants().stream(), place.finalAttempt().stream()))
+                .flatMap(service -> SlotTasks.all(state.tasks().of(service.id())).stream())
+                .flatMap(slotTasks -> Stream.concat(slotTasks.occupants().stream(), slotTasks.finalAttempt().stream()))
                 .flatMap(task -> copy(task, loss.getPath()).stream())
                 .toList();
     }

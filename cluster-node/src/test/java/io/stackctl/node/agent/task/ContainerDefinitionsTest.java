@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.fixtures.NodeStateBuilder;
 import io.stackctl.node.docker.ResolverDefaults;
-import io.stackctl.spec.Naming;
+import io.stackctl.spec.ContainerDns;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -16,14 +16,14 @@ class ContainerDefinitionsTest {
         var nodeState = NodeStateBuilder.nodeState(new NodeId("node-1"), 1)
                 .network("shop", "10.1.0.0/24", internal)
                 .build();
-        var naming = new Naming(
-                Naming.DEFAULT.hostname(),
-                Naming.DEFAULT.domain(),
-                Naming.DEFAULT.hosts(),
-                Naming.DEFAULT.servers(),
+        var dns = new ContainerDns(
+                ContainerDns.DEFAULT.hostname(),
+                ContainerDns.DEFAULT.domain(),
+                ContainerDns.DEFAULT.hosts(),
+                ContainerDns.DEFAULT.servers(),
                 search,
                 ofService);
-        var assignment = task("t1").on("shop", "10.1.0.5").naming(naming).build();
+        var assignment = task("t1").on("shop", "10.1.0.5").dns(dns).build();
         return ContainerDefinitions.resolvConf(
                         assignment, List.copyOf(nodeState.networks().values()), defaults)
                 .orElseThrow();

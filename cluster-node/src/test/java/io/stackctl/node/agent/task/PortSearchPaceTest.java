@@ -17,7 +17,7 @@ class PortSearchPaceTest {
             task("t1").on("back", "10.0.0.2").build();
     private static final Duration START = Duration.ofHours(1);
 
-    private final PortSearchPace pace = new PortSearchPace();
+    private final PortSearchPace timings = new PortSearchPace();
 
     private record Due(Duration at, ListeningPortCheck ports) {}
 
@@ -30,7 +30,7 @@ class PortSearchPaceTest {
         int checks = 0;
         for (; due.element().at().compareTo(START.plusSeconds(15)) < 0; checks++) {
             var next = due.remove();
-            var delay = pace.recheckDelay(check(next.ports(), Set.of(), next.at()), next.at());
+            var delay = timings.recheckDelay(check(next.ports(), Set.of(), next.at()), next.at());
             due.add(new Due(next.at().plus(delay.orElseThrow()), next.ports()));
         }
         // The first check of each task is never delayed.
@@ -42,7 +42,7 @@ class PortSearchPaceTest {
         var ports = new ListeningPortCheck();
         for (var now = START; now.compareTo(START.plusMinutes(1)) < 0; ) {
             var result = check(ports, Set.of(), now);
-            assertThat(pace.recheckDelay(result, now)).isEqualTo(result.recheckDelay());
+            assertThat(timings.recheckDelay(result, now)).isEqualTo(result.recheckDelay());
             now = now.plus(result.recheckDelay().orElseThrow());
         }
     }
@@ -51,7 +51,7 @@ class PortSearchPaceTest {
     void aPublishedPortIsCheckedWithoutDelayOnABusyNode() {
         searchWithManyTasks();
         var result = check(new ListeningPortCheck(), Set.of(80), START);
-        assertThat(pace.recheckDelay(result, START)).isPresent().isEqualTo(result.recheckDelay());
+        assertThat(timings.recheckDelay(result, START)).isPresent().isEqualTo(result.recheckDelay());
     }
 
     @Test
@@ -68,7 +68,7 @@ class PortSearchPaceTest {
     }
 
     private Optional<Duration> firstDelay(Duration now) {
-        return pace.recheckDelay(check(new ListeningPortCheck(), Set.of(), now), now);
+        return timings.recheckDelay(check(new ListeningPortCheck(), Set.of(), now), now);
     }
 
     private static ListeningPortCheck.Result check(ListeningPortCheck ports, Set<Integer> routed, Duration now) {

@@ -18,9 +18,9 @@ import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.docker.RuntimeFailure.Kind;
 import io.stackctl.node.limits.AgentLimits;
 import io.stackctl.spec.Command;
+import io.stackctl.spec.ContainerDns;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.MountSpec;
-import io.stackctl.spec.Naming;
 import io.stackctl.spec.PortSpec;
 import io.stackctl.spec.Restart;
 import io.stackctl.spec.project.SourceLabel;
@@ -433,7 +433,7 @@ class TaskRunnerTest {
 
     @Test
     void templatesAreExpandedWithTaskAndNodeFields() {
-        var naming = new Naming(
+        var dns = new ContainerDns(
                 Optional.of("{{.Node.Hostname}}-{{.Task.Slot}}"),
                 Optional.empty(),
                 List.of(),
@@ -454,7 +454,7 @@ class TaskRunnerTest {
 
         bench.follow(nodeState(1)
                 .with(task("t1")
-                        .naming(naming)
+                        .dns(dns)
                         .command(environment)
                         .mount(new MountSpec.Volume(
                                 Optional.of("data-{{.Task.Slot}}"),
@@ -474,10 +474,10 @@ class TaskRunnerTest {
 
     @Test
     void aTemplateThatRequestsSomethingUnknownRejectsTheTask() {
-        var naming = new Naming(
+        var dns = new ContainerDns(
                 Optional.of("{{.Node.Colour}}"), Optional.empty(), List.of(), List.of(), List.of(), List.of());
 
-        bench.follow(nodeState(1).with(task("t1").naming(naming)));
+        bench.follow(nodeState(1).with(task("t1").dns(dns)));
 
         assertThat(bench.await("t1", Phase.REJECTED).error().orElseThrow())
                 .startsWith("cannot expand template {{.Node.Colour}}");

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stackctl.cluster.Attempts;
-import io.stackctl.cluster.Birth;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.CreationOrder;
 import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Phase;
@@ -24,7 +24,7 @@ import io.stackctl.cluster.TaskId;
 import io.stackctl.cluster.TaskKey;
 import io.stackctl.cluster.Workload;
 import io.stackctl.fixtures.SpecBuilder;
-import io.stackctl.view.Pictures;
+import io.stackctl.view.DesiredNodeStates;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -41,14 +41,18 @@ final class DamagedStateTest {
     private final ClusterState damaged = intact.with(new Change.RemoveSpec(key("bad")));
 
     @Test
-    void unguardedPicturesThrow() {
-        assertThatThrownBy(() -> Pictures.of(damaged)).isInstanceOf(IllegalStateException.class);
+    void unguardedNodeStatesThrow() {
+        assertThatThrownBy(() -> DesiredNodeStates.of(damaged)).isInstanceOf(IllegalStateException.class);
     }
 
     @Test
     void theNodeKeepsAllItsTasksAndOnlyALeaderQuarantines() {
-        var tasks =
-                nodeStates.compute(damaged).orElseThrow().picture(NODE).tasks().values();
+        var tasks = nodeStates
+                .compute(damaged)
+                .orElseThrow()
+                .desiredState(NODE)
+                .tasks()
+                .values();
 
         assertThat(tasks).map(task -> task.spec().name()).containsExactly("bad", "good");
         assertThat(tasks).allMatch(task -> task.desired() == Desired.RUNNING);
@@ -65,7 +69,8 @@ final class DamagedStateTest {
 
         var repaired = nodeStates.next(partial, intact, List.of()).orElseThrow();
 
-        assertThat(repaired.picture(NODE)).isEqualTo(Pictures.of(intact).picture(NODE));
+        assertThat(repaired.desiredState(NODE))
+                .isEqualTo(DesiredNodeStates.of(intact).desiredState(NODE));
     }
 
     @Test
@@ -104,7 +109,7 @@ final class DamagedStateTest {
                 Desired.RUNNING,
                 Status.of(Phase.RUNNING, Instant.EPOCH, ""),
                 Serving.PENDING,
-                new Birth(Revision.ZERO, 0),
+                new CreationOrder(Revision.ZERO, 0),
                 Instant.EPOCH,
                 Optional.empty(),
                 Instant.EPOCH,

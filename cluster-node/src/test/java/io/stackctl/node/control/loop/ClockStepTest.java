@@ -14,8 +14,8 @@ import io.stackctl.fixtures.node.MemoryStore;
 import io.stackctl.node.control.request.ServiceRequests;
 import io.stackctl.node.control.rpc.Replies;
 import io.stackctl.plan.Consent;
-import io.stackctl.reconcile.Memo;
 import io.stackctl.reconcile.Reconciler;
+import io.stackctl.reconcile.TickCache;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.Schedule;
@@ -44,8 +44,8 @@ class ClockStepTest {
             fatal::complete);
 
     private static TickSource reconciler() {
-        var memo = new Memo();
-        return (state, observed, ids) -> Reconciler.tick(state, observed.with(new CronEvaluator()), ids, memo);
+        var tickCache = new TickCache();
+        return (state, observed, ids) -> Reconciler.tick(state, observed.with(new CronEvaluator()), ids, tickCache);
     }
 
     @BeforeEach

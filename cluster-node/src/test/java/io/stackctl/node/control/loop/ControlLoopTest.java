@@ -2,17 +2,17 @@ package io.stackctl.node.control.loop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stackctl.cluster.Answered;
 import io.stackctl.cluster.Attempts;
-import io.stackctl.cluster.Birth;
 import io.stackctl.cluster.Bytes;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.ConfigId;
+import io.stackctl.cluster.CreationOrder;
 import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.RequestId;
+import io.stackctl.cluster.RequestResult;
 import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.Serving;
@@ -78,7 +78,7 @@ final class ControlLoopTest {
         var outcome = query(new Put("r1", "a"));
         assertThat(outcome).isEqualTo(new Outcome.Done<>("revision 1"));
         assertThat(store.state().configs().size()).isEqualTo(1);
-        assertThat(store.state().requests().get(new RequestId("r1")).map(Answered::revision))
+        assertThat(store.state().requests().get(new RequestId("r1")).map(RequestResult::revision))
                 .contains(new Revision(1));
     }
 
@@ -273,7 +273,7 @@ final class ControlLoopTest {
             }
 
             @Override
-            public String replyToRetry(Answered responded) {
+            public String replyToRetry(RequestResult responded) {
                 return "";
             }
         });
@@ -315,7 +315,7 @@ final class ControlLoopTest {
                 Desired.RUNNING,
                 Status.of(Phase.ASSIGNED, Instant.EPOCH, ""),
                 Serving.PENDING,
-                new Birth(Revision.ZERO, number),
+                new CreationOrder(Revision.ZERO, number),
                 Instant.EPOCH,
                 Optional.empty(),
                 Instant.EPOCH,
@@ -342,7 +342,7 @@ final class ControlLoopTest {
         }
 
         @Override
-        public String replyToRetry(Answered responded) {
+        public String replyToRetry(RequestResult responded) {
             return "";
         }
     }
@@ -376,7 +376,7 @@ final class ControlLoopTest {
         }
 
         @Override
-        public String replyToRetry(Answered responded) {
+        public String replyToRetry(RequestResult responded) {
             return "again " + responded.revision();
         }
     }

@@ -59,7 +59,8 @@ class PublisherTest {
         assertThat(givingWay()).hasSize(2).doesNotContain(own);
 
         // The task is now serving, so the other nodes must be updated immediately.
-        applied(new Change.PutTask(task.serving(new Serving.In(state.revision().next()))));
+        applied(new Change.PutTask(
+                task.serving(new Serving.InRotation(state.revision().next()))));
         assertThat(givingWay()).isEmpty();
     }
 

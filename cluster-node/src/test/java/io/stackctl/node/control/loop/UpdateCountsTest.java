@@ -3,8 +3,8 @@ package io.stackctl.node.control.loop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.Applied;
-import io.stackctl.cluster.Birth;
 import io.stackctl.cluster.Change;
+import io.stackctl.cluster.CreationOrder;
 import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
@@ -19,13 +19,13 @@ import io.stackctl.cluster.Transaction;
 import io.stackctl.fixtures.LargeCluster;
 import io.stackctl.fixtures.SpecBuilder;
 import io.stackctl.fixtures.node.MemoryStore;
-import io.stackctl.reconcile.Memo;
 import io.stackctl.reconcile.Observed;
 import io.stackctl.reconcile.Reconciler;
 import io.stackctl.reconcile.Tick;
+import io.stackctl.reconcile.TickCache;
 import io.stackctl.spec.Rollout;
+import io.stackctl.view.DesiredNodeStates;
 import io.stackctl.view.Frontend;
-import io.stackctl.view.Pictures;
 import io.stackctl.view.ViewGuard;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -57,7 +57,7 @@ final class UpdateCountsTest {
             System::nanoTime,
             () -> (_, _, _) -> new Tick(List.of(), Optional.empty()),
             Throwable::printStackTrace));
-    private final Memo memo = new Memo();
+    private final TickCache tickCache = new TickCache();
     private Instant now = Instant.EPOCH;
     private int lastId;
 
@@ -73,7 +73,7 @@ final class UpdateCountsTest {
         publisher.restored(new LargeCluster(nodes, 1, 2, REPLICAS, publishing).state());
         var bystander = LargeCluster.nodeId(REPLICAS);
         startUpdate(publishing > 0);
-        var sent = new TreeMap<NodeId, Pictures>();
+        var sent = new TreeMap<NodeId, DesiredNodeStates>();
         publisher.state().nodes().keys().forEach(node -> sent.put(node, publisher.nodeStates()));
         int updates = 0;
         for (int step = 0; step < 200 && isRolling(); step++) {
@@ -83,7 +83,7 @@ final class UpdateCountsTest {
             if (!backends(before).equals(backends(round.nodeStates()))) {
                 assertThat(round.lastUrgent()).isEqualTo(round.revision());
             }
-            var known = Objects.requireNonNull(sent.get(bystander)).picture(bystander);
+            var known = Objects.requireNonNull(sent.get(bystander)).desiredState(bystander);
             sent.replaceAll((node, last) -> publisher.mayDefer(round, node, last) ? last : round.nodeStates());
             boolean caughtUp = Objects.requireNonNull(sent.get(bystander))
                     .state()
@@ -110,7 +110,7 @@ final class UpdateCountsTest {
             var round = publisher.latest().following(history.getLast().revision());
             for (var node : publisher.state().nodes()) {
                 for (var sent : history) {
-                    var known = sent.nodeStates().picture(node.id());
+                    var known = sent.nodeStates().desiredState(node.id());
                     boolean expected = round.changes().concern(known);
                     answers.add(expected);
                     assertThat(history)
@@ -137,7 +137,7 @@ final class UpdateCountsTest {
         var after = before.with(changes);
         var rebuilt = new ArrayList<ServiceId>();
 
-        var next = Pictures.of(before).next(after, changes, new ViewGuard() {
+        var next = DesiredNodeStates.of(before).next(after, changes, new ViewGuard() {
             @Override
             public <T> T attempt(ServiceId service, BooleanSupplier needed, Supplier<T> work, Supplier<T> fallback) {
                 rebuilt.add(service);
@@ -147,10 +147,11 @@ final class UpdateCountsTest {
 
         assertThat(rebuilt).isEmpty();
         var survivor = LargeCluster.nodeId(nodes - 1);
-        assertThat(next.picture(survivor)).isEqualTo(Pictures.of(after).picture(survivor));
+        assertThat(next.desiredState(survivor))
+                .isEqualTo(DesiredNodeStates.of(after).desiredState(survivor));
     }
 
-    private static List<Object> backends(Pictures nodeStates) {
+    private static List<Object> backends(DesiredNodeStates nodeStates) {
         return List.of(
                 nodeStates.common().services(),
                 nodeStates.common().frontends().stream().map(Frontend::backends).toList());
@@ -168,14 +169,14 @@ final class UpdateCountsTest {
                 .on("stack0")
                 .update(SpecBuilder.rollout(REPLICAS / BATCHES, Rollout.Order.STOP_FIRST, Rollout.OnFailure.PAUSE));
         var spec = (published ? builder.published(80, service.ports().getFirst().published()) : builder).build();
-        var start = new Birth(publisher.state().revision().next(), 0);
+        var start = new CreationOrder(publisher.state().revision().next(), 0);
         var rolling = new Progress.Rolling(Progress.Direction.FORWARD, now, start, Optional.empty(), REPLICAS);
         var moved = service.moved(service.version().next(), rolling, now);
         commit(List.of(new Change.PutSpec(moved.spec(), spec), new Change.PutService(moved)));
     }
 
     /** Commits the agents' reports together with the tick that follows them, as the control loop does. */
-    private void reconcile(Map<NodeId, Pictures> applied) {
+    private void reconcile(Map<NodeId, DesiredNodeStates> applied) {
         var state = publisher.state();
         var changes = new ArrayList<Change>();
         state.tasks()
@@ -183,11 +184,11 @@ final class UpdateCountsTest {
                 .filter(task -> task.node().isPresent() && task.alive() && task.phase() != goal(task))
                 .flatMap(task -> task.applyStatusReport(Status.of(goal(task), now, "")).stream())
                 .forEach(task -> changes.add(new Change.PutTask(task)));
-        var nodes = new TreeMap<NodeId, Observed.NodeSight>();
+        var nodes = new TreeMap<NodeId, Observed.NodeObservation>();
         applied.forEach((node, last) ->
-                nodes.put(node, new Observed.NodeSight(true, last.state().revision(), now)));
+                nodes.put(node, new Observed.NodeObservation(true, last.state().revision(), now)));
         var tick = Reconciler.tick(
-                state.with(changes), new Observed(now, Instant.EPOCH, nodes), () -> "task" + ++lastId, memo);
+                state.with(changes), new Observed(now, Instant.EPOCH, nodes), () -> "task" + ++lastId, tickCache);
         changes.addAll(tick.changes());
         if (changes.isEmpty()) {
             now = tick.wakeAt().orElseThrow();

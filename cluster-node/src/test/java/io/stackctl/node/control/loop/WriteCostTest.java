@@ -18,8 +18,8 @@ import io.stackctl.node.control.request.ContentRequests;
 import io.stackctl.node.control.request.ContentVault;
 import io.stackctl.node.control.rpc.Replies;
 import io.stackctl.plan.ObjectKind;
-import io.stackctl.reconcile.Memo;
 import io.stackctl.reconcile.Reconciler;
+import io.stackctl.reconcile.TickCache;
 import io.stackctl.spec.ContentVersion;
 import io.stackctl.spec.Immutable;
 import java.lang.management.ManagementFactory;
@@ -92,11 +92,11 @@ class WriteCostTest {
     private static Cost cost(ClusterState state) throws Exception {
         var ticks = new AtomicInteger();
         var thread = new CompletableFuture<Thread>();
-        var memo = new Memo();
+        var tickCache = new TickCache();
         TickSource reconciler = (current, observed, ids) -> {
             thread.complete(Thread.currentThread());
             ticks.incrementAndGet();
-            return Reconciler.tick(current, observed, ids, memo);
+            return Reconciler.tick(current, observed, ids, tickCache);
         };
         // The clock stands still, so no node times out.
         try (var store = new MemoryStore(state);

@@ -18,9 +18,9 @@ import io.stackctl.plan.DeployOptions;
 import io.stackctl.plan.PlanContext;
 import io.stackctl.plan.Planned;
 import io.stackctl.plan.StackPlanner;
-import io.stackctl.reconcile.Memo;
 import io.stackctl.reconcile.Observed;
 import io.stackctl.reconcile.Reconciler;
+import io.stackctl.reconcile.TickCache;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.Namespace;
@@ -67,14 +67,14 @@ final class DeployCostTest {
     }
 
     private long allocatedByDeploy(ClusterState before) {
-        var memo = new Memo();
+        var tickCache = new TickCache();
         var ids = new RandomIds();
-        assertThat(Reconciler.tick(before, OBSERVED, ids, memo).changes()).isEmpty();
+        assertThat(Reconciler.tick(before, OBSERVED, ids, tickCache).changes()).isEmpty();
         var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         long start = threads.getCurrentThreadAllocatedBytes();
         var state = before.with(plan(before));
         for (int tick = 0; tick < TICKS; tick++) {
-            state = state.with(Reconciler.tick(state, OBSERVED, ids, memo).changes());
+            state = state.with(Reconciler.tick(state, OBSERVED, ids, tickCache).changes());
         }
         long allocated = threads.getCurrentThreadAllocatedBytes() - start;
         assertThat(state.volumes().get("shop_data").orElseThrow().nodes()).hasSize(1);

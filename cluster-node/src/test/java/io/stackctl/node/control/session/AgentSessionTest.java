@@ -212,7 +212,7 @@ final class AgentSessionTest {
         deploy(ByteString.copyFromUtf8(content));
         world.until(
                 "the task serves",
-                state -> state.tasks().values().allMatch(task -> task.serving() instanceof Serving.In));
+                state -> state.tasks().values().allMatch(task -> task.serving() instanceof Serving.InRotation));
     }
 
     private Assignments firstAssignments(Optional<ResumePoint> offered) {

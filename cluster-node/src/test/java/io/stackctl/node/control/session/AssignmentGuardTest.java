@@ -3,10 +3,10 @@ package io.stackctl.node.control.session;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.Attempts;
-import io.stackctl.cluster.Birth;
 import io.stackctl.cluster.Bytes;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.CreationOrder;
 import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Phase;
@@ -30,7 +30,7 @@ import io.stackctl.node.metrics.Activity;
 import io.stackctl.node.store.LogFormat;
 import io.stackctl.spec.ContentVersion;
 import io.stackctl.view.Comparisons;
-import io.stackctl.view.Pictures;
+import io.stackctl.view.DesiredNodeStates;
 import io.stackctl.wire.proto.Assignments;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -85,7 +85,7 @@ final class AssignmentGuardTest {
                 Desired.RUNNING,
                 Status.of(Phase.RUNNING, Instant.EPOCH, ""),
                 Serving.PENDING,
-                new Birth(Revision.ZERO, 0),
+                new CreationOrder(Revision.ZERO, 0),
                 Instant.EPOCH,
                 Optional.empty(),
                 Instant.EPOCH,
@@ -100,6 +100,6 @@ final class AssignmentGuardTest {
                 new Change.PutTask(task),
                 new Change.PutLogins(new ServiceLogins(SERVICE, new TreeMap<>(Map.of("private.example", damaged))))));
         quarantines.startLeading();
-        return feed.next(Pictures.of(state).picture(NODE), state).orElseThrow();
+        return feed.next(DesiredNodeStates.of(state).desiredState(NODE), state).orElseThrow();
     }
 }

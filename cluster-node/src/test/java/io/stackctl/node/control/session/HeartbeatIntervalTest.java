@@ -9,7 +9,7 @@ import io.stackctl.fixtures.AssignmentBuilder;
 import io.stackctl.fixtures.LargeCluster;
 import io.stackctl.node.limits.Limits;
 import io.stackctl.spec.Lease;
-import io.stackctl.view.Pictures;
+import io.stackctl.view.DesiredNodeStates;
 import io.stackctl.view.TaskAssignment;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -19,8 +19,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class HeartbeatIntervalTest {
     private static final NodeId NODE = LargeCluster.nodeId(0);
 
-    private static Pictures cluster(int nodes) {
-        return Pictures.of(new LargeCluster(nodes, 0, 0, 0, 0).state());
+    private static DesiredNodeStates cluster(int nodes) {
+        return DesiredNodeStates.of(new LargeCluster(nodes, 0, 0, 0, 0).state());
     }
 
     @ParameterizedTest
@@ -36,7 +36,7 @@ class HeartbeatIntervalTest {
         var placed = Table.<NodeId, Table<TaskKey, TaskAssignment>>empty()
                 .with(NODE, Table.<TaskKey, TaskAssignment>empty().with(task.key(), task));
         var idle = cluster(2_000);
-        var nodeStates = new Pictures(idle.state(), placed, idle.names(), idle.frontends(), idle.common());
+        var nodeStates = new DesiredNodeStates(idle.state(), placed, idle.names(), idle.frontends(), idle.common());
 
         var leases = new LeasedTasks(NODE);
         assertThat(HeartbeatInterval.scaledToClusterSize(idle, leases)).isEqualTo(Duration.ofSeconds(4));
@@ -48,9 +48,9 @@ class HeartbeatIntervalTest {
 
     @Test
     void aShorterHeartbeatCountsOnlyWhenTheNodeCanHaveLearnedOfIt() {
-        var pace = new HeartbeatInterval(Duration.ofHours(1));
-        pace.announce(Duration.ofMinutes(1));
-        assertThat(pace.silenceLimit()).isEqualTo(Duration.ofHours(3));
+        var timings = new HeartbeatInterval(Duration.ofHours(1));
+        timings.announce(Duration.ofMinutes(1));
+        assertThat(timings.silenceLimit()).isEqualTo(Duration.ofHours(3));
 
         var quick = new HeartbeatInterval(Duration.ofNanos(1));
         quick.announce(Duration.ZERO);
@@ -59,8 +59,8 @@ class HeartbeatIntervalTest {
 
     @Test
     void aLongerHeartbeatCountsAtOnce() {
-        var pace = new HeartbeatInterval(Duration.ofMinutes(1));
-        pace.announce(Duration.ofHours(1));
-        assertThat(pace.silenceLimit()).isEqualTo(Duration.ofHours(3));
+        var timings = new HeartbeatInterval(Duration.ofMinutes(1));
+        timings.announce(Duration.ofHours(1));
+        assertThat(timings.silenceLimit()).isEqualTo(Duration.ofHours(3));
     }
 }

@@ -14,7 +14,7 @@ import io.stackctl.node.control.loop.RandomIds;
 import io.stackctl.node.store.LogFormat;
 import io.stackctl.reconcile.Tick;
 import io.stackctl.view.Comparisons;
-import io.stackctl.view.Pictures;
+import io.stackctl.view.DesiredNodeStates;
 import io.stackctl.view.ViewGuard;
 import io.stackctl.wire.DecodeException;
 import io.stackctl.wire.DesiredNodeStateCodec;
@@ -79,11 +79,11 @@ final class UpdateCostTest {
     /** Each node has two tasks on each network. */
     private static Cost cost(int nodes, int networks) throws DecodeException {
         var cluster = new LargeCluster(nodes, networks, 1, 2 * nodes, 1);
-        var serving = new Serving.In(new Revision(1));
+        var serving = new Serving.InRotation(new Revision(1));
         List<Change> changes = List.of(
                 new Change.RemoveTask(cluster.task(0, 0, 0, serving).key()),
                 new Change.PutTask(cluster.task(0, 0, 1, serving)));
-        var before = Pictures.of(cluster.state());
+        var before = DesiredNodeStates.of(cluster.state());
         var after = before.next(before.state().with(changes), changes, ViewGuard.NONE);
         var publisher = publisher();
         var shared = new Counting(publisher.rounds().comparisons());
@@ -92,11 +92,11 @@ final class UpdateCostTest {
         long sent = 0;
         long allocated = 0;
         for (var node : before.state().nodes()) {
-            var known = before.picture(node.id());
+            var known = before.desiredState(node.id());
             var feed = new AssignmentFeed(LogFormat.HIGHEST, shared, publisher.quarantines());
             feed.resumeFrom(Optional.of(known));
             long start = threads.getCurrentThreadAllocatedBytes();
-            var message = feed.next(after.pictureAfter(before, known, shared), after.state())
+            var message = feed.next(after.desiredStateAfter(before, known, shared), after.state())
                     .orElseThrow();
             allocated += threads.getCurrentThreadAllocatedBytes() - start;
             sent += message.getSerializedSize();
@@ -105,7 +105,7 @@ final class UpdateCostTest {
             parts.addAll(message.getServicesList());
             parts.addAll(message.getFrontendChangesList());
             assertThat(DesiredNodeStateCodec.fromMessage(message, node.id(), Optional.of(known)))
-                    .isEqualTo(after.picture(node.id()));
+                    .isEqualTo(after.desiredState(node.id()));
         }
         return new Cost(shared.results.size(), parts.size(), sent / nodes, allocated / nodes);
     }

@@ -17,12 +17,12 @@ import io.stackctl.node.docker.Labels;
 import io.stackctl.node.docker.Owner;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.spec.Command;
+import io.stackctl.spec.ContainerDns;
 import io.stackctl.spec.Healthcheck;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.spec.LogDriver;
 import io.stackctl.spec.MountSpec;
-import io.stackctl.spec.Naming;
 import io.stackctl.spec.NodeAccess;
 import io.stackctl.spec.PortSpec;
 import io.stackctl.spec.Privileges;
@@ -55,10 +55,10 @@ class ContainerRequestTest {
                         true,
                         true,
                         Optional.of(true)))
-                .naming(new Naming(
+                .dns(new ContainerDns(
                         Optional.of("host"),
                         Optional.of("example.org"),
-                        List.of(new Naming.Host("db", "10.9.9.9")),
+                        List.of(new ContainerDns.Host("db", "10.9.9.9")),
                         List.of("10.1.1.1"),
                         List.of("corp"),
                         List.of("use-vc")))
@@ -122,7 +122,7 @@ class ContainerRequestTest {
                 task.spec(),
                 Labels.of(task, OWNER),
                 task.spec().container().command().environment(),
-                task.spec().container().naming().hostname(),
+                task.spec().container().dns().hostname(),
                 mounts,
                 List.of(new FileBind(Path.of("/run/secrets/t1/0"), "/run/secrets/password")),
                 ON_FRONT);

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stackctl.cluster.Attempts;
-import io.stackctl.cluster.Birth;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.CreationOrder;
 import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Phase;
@@ -27,7 +27,7 @@ import io.stackctl.node.engineapi.http.AmbiguousName;
 import io.stackctl.spec.DeployScope;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.project.ProjectLifecycle;
-import io.stackctl.view.Pictures;
+import io.stackctl.view.DesiredNodeStates;
 import io.stackctl.view.TaskAssignment;
 import io.stackctl.view.ViewGuard;
 import java.time.Instant;
@@ -49,15 +49,15 @@ class ContainerNamesTest {
                 Optional.of(WORKER),
                 Desired.RUNNING,
                 Status.of(Phase.RUNNING, Instant.EPOCH, "started"),
-                new Serving.In(Revision.ZERO),
-                new Birth(new Revision(1), 0),
+                new Serving.InRotation(Revision.ZERO),
+                new CreationOrder(new Revision(1), 0),
                 Instant.EPOCH,
                 Optional.empty(),
                 Instant.EPOCH,
                 Attempts.NONE,
                 List.of(),
                 Optional.empty());
-        var alone = Pictures.of(with(ClusterState.EMPTY, PRODUCTION).with(new Change.PutTask(task)));
+        var alone = DesiredNodeStates.of(with(ClusterState.EMPTY, PRODUCTION).with(new Change.PutTask(task)));
         assertThatCode(() -> checkOnWorker(alone, "postgres")).doesNotThrowAnyException();
 
         var both = with(alone.state(), STAGING);
@@ -67,7 +67,7 @@ class ContainerNamesTest {
                 List.of(new Change.PutSpec(staging.spec(), STAGING), new Change.PutService(staging)),
                 ViewGuard.NONE);
         assertThatThrownBy(() -> checkOnWorker(shared, "postgres")).hasMessageContaining("prod_db, staging_db");
-        assertThatThrownBy(() -> checkOnWorker(Pictures.of(both), "postgres"))
+        assertThatThrownBy(() -> checkOnWorker(DesiredNodeStates.of(both), "postgres"))
                 .hasMessageContaining("prod_db, staging_db");
         assertThatCode(() -> checkOnWorker(shared, "prod-db-1")).doesNotThrowAnyException();
 
@@ -117,8 +117,8 @@ class ContainerNamesTest {
         assertThat(NameUse.COMMAND.matches(restricted, slot, "postgres")).isTrue();
     }
 
-    private static void checkOnWorker(Pictures pictures, String name) throws AmbiguousName {
-        var local = pictures.picture(WORKER).tasks().values().stream()
+    private static void checkOnWorker(DesiredNodeStates desiredStates, String name) throws AmbiguousName {
+        var local = desiredStates.desiredState(WORKER).tasks().values().stream()
                 .map(TaskAssignment::spec)
                 .toList();
         ContainerNames.requireUnambiguous(name, local, Optional.empty());

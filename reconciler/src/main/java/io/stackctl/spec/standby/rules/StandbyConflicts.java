@@ -112,7 +112,7 @@ public final class StandbyConflicts {
         }
         boolean startsFirst = spec.update().order() == Rollout.Order.START_FIRST
                 || spec.rollback().order() == Rollout.Order.START_FIRST;
-        if (startsFirst && spec.pace().lease().isPresent()) {
+        if (startsFirst && spec.timings().lease().isPresent()) {
             add(
                     "deploy.update_config.order",
                     "start-first runs two tasks at once, which the lease forbids",

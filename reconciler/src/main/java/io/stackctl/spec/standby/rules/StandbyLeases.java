@@ -3,9 +3,9 @@ package io.stackctl.spec.standby.rules;
 import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.Lease;
 import io.stackctl.spec.MountSpec;
-import io.stackctl.spec.Pace;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.StackSpec;
+import io.stackctl.spec.TaskTimings;
 import io.stackctl.spec.project.Colocation;
 import io.stackctl.spec.standby.StandbyPolicy;
 import java.time.Duration;
@@ -49,12 +49,12 @@ public final class StandbyLeases {
         if (!StandbyPolicy.isDeclaredIn(labels)) {
             labels.put(StandbyPolicy.WRITER_LABEL, "true");
         }
-        Pace pace = spec.pace();
+        TaskTimings timings = spec.timings();
         return spec.withLabels(labels)
-                .withPace(new Pace(
-                        pace.drain(),
-                        pace.progressDeadline(),
-                        Optional.of(pace.lease().orElse(DEFAULT))));
+                .withTimings(new TaskTimings(
+                        timings.drain(),
+                        timings.progressDeadline(),
+                        Optional.of(timings.lease().orElse(DEFAULT))));
     }
 
     /** The names of the selected services, and of those that share a volume or a node with them, transitively. */

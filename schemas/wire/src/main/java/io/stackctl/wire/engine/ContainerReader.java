@@ -3,13 +3,13 @@ package io.stackctl.wire.engine;
 import io.stackctl.option.NumberOption;
 import io.stackctl.option.TmpfsLabels;
 import io.stackctl.spec.Command;
+import io.stackctl.spec.ContainerDns;
 import io.stackctl.spec.ContainerSpec;
 import io.stackctl.spec.ContentVersion;
 import io.stackctl.spec.Defaults;
 import io.stackctl.spec.FileReference;
 import io.stackctl.spec.Healthcheck;
 import io.stackctl.spec.LogDriver;
-import io.stackctl.spec.Naming;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.SubmittedForm;
 import java.util.ArrayList;
@@ -43,7 +43,7 @@ final class ContainerReader {
         var spec = new ContainerSpec(
                 container.text("Image"),
                 command(container),
-                naming(container),
+                dns(container),
                 container.pairs("Labels"),
                 MountReader.read(container.objects("Mounts")),
                 files(container.objects("Secrets"), "Secret", idResolver::secret),
@@ -92,19 +92,17 @@ final class ContainerReader {
     private List<String> servers(RequestObject dns) throws SpecException {
         var servers = dns.texts("Nameservers");
         for (var server : servers) {
-            if (!Naming.isServer(server)) {
+            if (!ContainerDns.isServer(server)) {
                 throw new SpecException("DNSConfig: invalid nameserver \"" + server + "\": must be an IP address");
             }
         }
         // Inspect omits invalid nameservers that came from a compose file. If a client sends back only the valid ones,
         // keep the stored list, so that no task is replaced.
-        return servers.equals(previous.naming().validServers())
-                ? previous.naming().servers()
-                : servers;
+        return servers.equals(previous.dns().validServers()) ? previous.dns().servers() : servers;
     }
 
-    private Naming naming(RequestObject container) throws SpecException {
-        var hosts = new ArrayList<Naming.Host>();
+    private ContainerDns dns(RequestObject container) throws SpecException {
+        var hosts = new ArrayList<ContainerDns.Host>();
         for (var line : container.texts("Hosts")) {
             var fields = line.strip().split("\\s+", -1);
             if (fields.length < 2) {
@@ -115,13 +113,13 @@ final class ContainerReader {
                         "ContainerSpec: an address in Hosts is too long: use the form \"ADDRESS NAME\"");
             }
             for (int i = 1; i < fields.length; i++) {
-                hosts.add(new Naming.Host(fields[i], fields[0]));
+                hosts.add(new ContainerDns.Host(fields[i], fields[0]));
             }
         }
         var dns = container.object("DNSConfig");
-        return new Naming(
+        return new ContainerDns(
                 container.optionalText("Hostname"),
-                previous.naming().domain(),
+                previous.dns().domain(),
                 hosts,
                 servers(dns),
                 dns.texts("Search"),

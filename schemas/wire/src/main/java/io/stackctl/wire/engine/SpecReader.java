@@ -67,7 +67,7 @@ public final class SpecReader {
                 networks(spec, task),
                 ports(endpoint.objects("Ports"), mode),
                 mode,
-                previous.pace(),
+                previous.timings(),
                 previous.dependencies(),
                 task.number("ForceUpdate"),
                 previous.preDeploy(),

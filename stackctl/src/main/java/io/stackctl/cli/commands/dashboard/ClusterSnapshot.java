@@ -5,9 +5,9 @@ import io.stackctl.cli.client.state.BackupOverview;
 import io.stackctl.cli.listing.OutOfSyncNodes;
 import io.stackctl.cli.output.NaturalOrder;
 import io.stackctl.cluster.Grant;
-import io.stackctl.cluster.Lag;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Stack;
+import io.stackctl.cluster.SyncLag;
 import io.stackctl.inspect.Fields;
 import io.stackctl.problem.Problem;
 import io.stackctl.release.history.AcceptedRevisions;
@@ -80,10 +80,10 @@ final class ClusterSnapshot {
      */
     private static Instant stateSince(
             Node node, Responses.Nodes members, ProblemStartTimes problemStartTimes, Instant now) {
-        boolean isRecorded = node.status().state() != Node.State.READY || Lag.of(node) != Lag.NONE;
+        boolean isRecorded = node.status().state() != Node.State.READY || SyncLag.of(node) != SyncLag.NONE;
         return isRecorded || members.isReachable(node)
                 ? problemStartTimes.earliestStart(
-                        node.id().value(), node.status().state() + " " + Lag.of(node), node.updatedAt())
+                        node.id().value(), node.status().state() + " " + SyncLag.of(node), node.updatedAt())
                 : problemStartTimes.earliestStart(node.id().value(), "unreachable", now);
     }
 

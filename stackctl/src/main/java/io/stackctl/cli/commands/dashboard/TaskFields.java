@@ -209,7 +209,7 @@ final class TaskFields {
         if (task.node().isEmpty() || task.notBefore().isAfter(now)) {
             return DisplayState.WAITING;
         }
-        return task.phase() == Phase.RUNNING && task.serving() instanceof Serving.In
+        return task.phase() == Phase.RUNNING && task.serving() instanceof Serving.InRotation
                 ? DisplayState.RUNNING
                 : DisplayState.STARTING;
     }

@@ -11,7 +11,7 @@ import io.stackctl.cli.wait.MovedTasks;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Task;
-import io.stackctl.schedule.Place;
+import io.stackctl.schedule.SlotTasks;
 import io.stackctl.wire.retry.Deadline;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -149,7 +149,7 @@ final class DrainWait {
     private static List<String> pinnedTasks(Responses.Tasks response, NodeId node) {
         var lines = new ArrayList<String>();
         for (var service : response.services()) {
-            for (var slotTasks : Place.all(service.tasks())) {
+            for (var slotTasks : SlotTasks.all(service.tasks())) {
                 if (slotTasks.tasks().stream()
                         .anyMatch(task -> task.alive() && task.node().equals(Optional.of(node)))) {
                     var wait = slotTasks.newest().volumeWait();

@@ -145,11 +145,11 @@ final class FileVersion {
 
     /** A standby that the file no longer declares can still take over, so the command must still stop before that. */
     private static ServiceSpec withDeployedLease(ServiceSpec spec, ServiceSpec live) {
-        if (live.pace().lease().isEmpty()) {
+        if (live.timings().lease().isEmpty()) {
             return spec;
         }
         var labels = new TreeMap<>(ProjectLabels.withoutAny(live).labels());
         labels.putAll(spec.labels());
-        return spec.withLabels(labels).withPace(live.pace());
+        return spec.withLabels(labels).withTimings(live.timings());
     }
 }

@@ -131,7 +131,7 @@ final class RunDependencies {
                 || switch (dependency.condition()) {
                     case STARTED -> tasks.stream().anyMatch(task -> isUp(task) || hasRunAndFailed(state, task));
                     case HEALTHY ->
-                        tasks.stream().anyMatch(task -> task.alive() && task.serving() instanceof Serving.In);
+                        tasks.stream().anyMatch(task -> task.alive() && task.serving() instanceof Serving.InRotation);
                     // A service that always restarts is never idle.
                     case COMPLETED ->
                         state.spec().restart().condition() == Restart.Condition.ANY

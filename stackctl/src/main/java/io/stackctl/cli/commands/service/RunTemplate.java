@@ -220,7 +220,7 @@ final class RunTemplate {
                 spec.networks(),
                 List.of(),
                 spec.endpointMode(),
-                spec.pace(),
+                spec.timings(),
                 spec.dependencies(),
                 spec.forceUpdate());
     }

@@ -403,7 +403,7 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand, G
         deployed.warnings().forEach(warning -> context.printNotice("WARNING: " + warning));
         List<String> leftovers = deployed.steps().stream()
                 .filter(step -> step instanceof PlanStep.Keep keep
-                        && keep.reason() == PlanStep.Keep.Reason.LEFT_FILE
+                        && keep.reason() == PlanStep.Keep.Reason.NOT_IN_FILES
                         && step.subject().kind() == ObjectKind.SERVICE)
                 .map(step -> step.subject().name())
                 .toList();

@@ -96,7 +96,7 @@ final class PlanJson {
                         Value.of(
                                 switch (reason) {
                                     case UNCHANGED -> "unchanged";
-                                    case LEFT_FILE -> "keep";
+                                    case NOT_IN_FILES -> "keep";
                                 }));
             case PlanStep.NewVersion(var _, var before, var after, var usedBy, var files) -> {
                 // A config's version is a plain hash, against which a password in its content could be guessed.

@@ -159,7 +159,7 @@ public final class PlanPrinter {
                 addFields(change.fields());
             }
             case PlanStep.Keep(var subject, var reason) -> {
-                if (reason == PlanStep.Keep.Reason.LEFT_FILE) {
+                if (reason == PlanStep.Keep.Reason.NOT_IN_FILES) {
                     addObject("=", subject, "kept: no longer in the compose file; use --prune to remove it");
                 }
             }

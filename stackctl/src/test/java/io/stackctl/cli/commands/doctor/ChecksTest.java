@@ -8,10 +8,10 @@ import io.stackctl.cli.client.state.BackupOverview;
 import io.stackctl.cli.client.state.Diagnosis;
 import io.stackctl.cli.listing.OutOfSyncNodes;
 import io.stackctl.cluster.Grant;
-import io.stackctl.cluster.Lag;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeCondition;
 import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.SyncLag;
 import io.stackctl.cluster.reason.Advice;
 import io.stackctl.cluster.reason.SyncState;
 import io.stackctl.policy.Permission;
@@ -284,7 +284,7 @@ class ChecksTest {
         var behind = node("w1", Node.Role.WORKER, Node.State.READY, 1, true)
                 .with(
                         new Node.NodeStatus(
-                                Node.State.READY, Lag.BEHIND.message(), "", Optional.empty(), SyncState.EXCLUDED),
+                                Node.State.READY, SyncLag.BEHIND.message(), "", Optional.empty(), SyncState.EXCLUDED),
                         NOW);
 
         assertThat(problems(cluster("id-m1", manager("m1", Node.State.READY), behind)))
@@ -296,7 +296,8 @@ class ChecksTest {
         var ready = node("w1", Node.Role.WORKER, Node.State.READY, 1, true);
         var failing = ready.with(ready.description().withSyncError("nft failed:\nno such file"), NOW);
         var behind = failing.with(
-                new Node.NodeStatus(Node.State.READY, Lag.BEHIND.message(), "", Optional.empty(), SyncState.EXCLUDED),
+                new Node.NodeStatus(
+                        Node.State.READY, SyncLag.BEHIND.message(), "", Optional.empty(), SyncState.EXCLUDED),
                 NOW);
         var expected = "out of sync: DNS and load balancer updates are not being applied; the node gets no new tasks"
                 + "; cause: nft failed: no such file";

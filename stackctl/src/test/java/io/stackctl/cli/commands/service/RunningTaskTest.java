@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stackctl.cli.Samples;
 import io.stackctl.cli.framework.CommandException;
-import io.stackctl.cluster.Birth;
+import io.stackctl.cluster.CreationOrder;
 import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Progress;
@@ -43,7 +43,11 @@ class RunningTaskTest {
     @Test
     void aProjectsRolloutPrefersTheNewVersionToAHealthyTask() throws CommandException {
         var rolling = new Progress.Rolling(
-                Progress.Direction.FORWARD, Samples.START, new Birth(new Revision(100), 0), Optional.empty(), 2);
+                Progress.Direction.FORWARD,
+                Samples.START,
+                new CreationOrder(new Revision(100), 0),
+                Optional.empty(),
+                2);
         var stack = service("web")
                 .version(2)
                 .progress(rolling)

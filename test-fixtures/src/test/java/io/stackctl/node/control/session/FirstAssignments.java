@@ -5,7 +5,7 @@ import io.stackctl.node.control.ContainedBugs;
 import io.stackctl.node.control.containment.Quarantines;
 import io.stackctl.node.store.LogFormat;
 import io.stackctl.view.Comparisons;
-import io.stackctl.view.Pictures;
+import io.stackctl.view.DesiredNodeStates;
 import io.stackctl.wire.proto.Assignments;
 import java.time.InstantSource;
 
@@ -14,10 +14,10 @@ public final class FirstAssignments {
     private FirstAssignments() {}
 
     /** Encodes the node's tasks, with their secrets and registry credentials opened. Fails if the feed contains a bug. */
-    public static Assignments of(Pictures nodeStates, NodeId node) {
+    public static Assignments of(DesiredNodeStates nodeStates, NodeId node) {
         var quarantines = new Quarantines(InstantSource.system(), () -> {});
         var message = new AssignmentFeed(LogFormat.HIGHEST, Comparisons.UNCACHED, quarantines)
-                .next(nodeStates.picture(node), nodeStates.state())
+                .next(nodeStates.desiredState(node), nodeStates.state())
                 .orElseThrow();
         ContainedBugs.assertNone(quarantines.bugCounts());
         return message;

@@ -6,7 +6,7 @@ import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Vxlan;
 import io.stackctl.fixtures.Await;
 import io.stackctl.node.docker.network.Bridge;
-import io.stackctl.view.NodePicture;
+import io.stackctl.view.DesiredNodeState;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.SocketException;
@@ -85,7 +85,7 @@ final class EncryptedNode {
                         .orElse("unknown"));
     }
 
-    private static void followWhilePeersAreRefused(Tunnels tunnels, NodePicture otherPeers) throws IOException {
+    private static void followWhilePeersAreRefused(Tunnels tunnels, DesiredNodeState otherPeers) throws IOException {
         var away = Files.move(WG, KEYS.resolve("wg"));
         try {
             tunnels.apply(otherPeers);
@@ -98,7 +98,7 @@ final class EncryptedNode {
         }
     }
 
-    private static void followWhileThePortIsTaken(Tunnels tunnels, NodePicture nodeState) throws SocketException {
+    private static void followWhileThePortIsTaken(Tunnels tunnels, DesiredNodeState nodeState) throws SocketException {
         try (var _ = new DatagramSocket(ClusterSettings.WIREGUARD_PORT)) {
             tunnels.apply(nodeState);
             throw new IllegalStateException("the port was in use, but no error was reported");

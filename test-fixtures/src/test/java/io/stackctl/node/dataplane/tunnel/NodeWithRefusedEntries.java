@@ -15,7 +15,7 @@ import io.stackctl.node.docker.network.Bridge;
 import io.stackctl.node.io.EventLoops;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Ipv4Address;
-import io.stackctl.view.NodePicture;
+import io.stackctl.view.DesiredNodeState;
 import io.stackctl.view.Transit;
 import io.stackctl.view.TransitNodes;
 import java.io.IOException;
@@ -75,14 +75,14 @@ final class NodeWithRefusedEntries {
     }
 
     /** Adds a third container on the host at address {@code container}, and a third node at address {@code node}. */
-    private static NodePicture with(NodePicture nodeState, String container, String node) {
+    private static DesiredNodeState with(DesiredNodeState nodeState, String container, String node) {
         var endpoints = new TreeMap<NetworkId, Table<Ipv4Address, String>>(nodeState.endpoints());
         endpoints.computeIfPresent(PLAIN, (_, known) -> known.with(TwoNodes.container(3), container));
         var paths = new TreeMap<>(nodeState.transit().orElseThrow().nodes());
         paths.put(TwoNodes.transit(3), node);
         var nodes = new TransitNodes(
                 paths, Collections.emptySortedSet(), Immutable.emptyMap(), Collections.emptySortedSet());
-        return new NodePicture(
+        return new DesiredNodeState(
                 nodeState.revision().next(),
                 nodeState.node(),
                 nodeState.tasks(),
@@ -99,7 +99,7 @@ final class NodeWithRefusedEntries {
                 nodeState.services());
     }
 
-    private static void follow(String name, NodeNetwork network, NodePicture nodeState) {
+    private static void follow(String name, NodeNetwork network, DesiredNodeState nodeState) {
         try {
             network.apply(nodeState);
             System.out.println(name + ": follows");

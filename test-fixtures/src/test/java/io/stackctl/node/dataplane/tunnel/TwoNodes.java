@@ -10,8 +10,8 @@ import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.spec.NetworkSpec;
 import io.stackctl.spec.Subnet;
+import io.stackctl.view.DesiredNodeState;
 import io.stackctl.view.NetworkAssignment;
-import io.stackctl.view.NodePicture;
 import io.stackctl.view.Transit;
 import io.stackctl.view.TransitNodes;
 import io.stackctl.view.Tunnel;
@@ -50,7 +50,7 @@ record TwoNodes(int own, int other) {
     }
 
     /** {@code keys} maps the nodes' transit addresses to their public keys. */
-    NodePicture nodeState(Map<Ipv4Address, String> keys, List<NetworkAssignment> shared) {
+    DesiredNodeState nodeState(Map<Ipv4Address, String> keys, List<NetworkAssignment> shared) {
         var paths = Map.of(transit(own), underlay(own), transit(other), underlay(other));
         var nodes = new TransitNodes(
                 Immutable.sorted(paths),
@@ -67,7 +67,7 @@ record TwoNodes(int own, int other) {
                             .with(container(own), underlay(own))
                             .with(container(other), underlay(other)));
         }
-        return new NodePicture(
+        return new DesiredNodeState(
                 new Revision(1),
                 new NodeId("node-" + own),
                 Immutable.emptyMap(),

@@ -5,4 +5,4 @@ import java.time.Instant;
 /**
  * Records the revision at which a request was executed. It is kept for a while so that a retry gets the same response.
  */
-public record Answered(Revision revision, Instant at) {}
+public record RequestResult(Revision revision, Instant at) {}

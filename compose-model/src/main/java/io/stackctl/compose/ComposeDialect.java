@@ -3,7 +3,7 @@ package io.stackctl.compose;
 import io.stackctl.diagnostic.Diagnostic;
 
 /** Selects the rules for reading compose files where stackctl and Docker differ. */
-public enum Reading {
+public enum ComposeDialect {
     /** stackctl's rules: report errors that the cluster would reject, and apply keys that Docker drops. */
     STACKCTL,
 

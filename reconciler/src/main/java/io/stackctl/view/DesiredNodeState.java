@@ -26,7 +26,7 @@ import java.util.SortedMap;
  * @param services for each network with a {@link Tunnel}, every virtual IP mapped to the sorted addresses of its
  *     serving tasks; connections to a virtual IP without tasks are refused immediately
  */
-public record NodePicture(
+public record DesiredNodeState(
         Revision revision,
         NodeId node,
         SortedMap<TaskKey, TaskAssignment> tasks,
@@ -36,7 +36,7 @@ public record NodePicture(
         SortedMap<NetworkId, Table<Ipv4Address, String>> endpoints,
         Optional<Transit> transit,
         SortedMap<NetworkId, Table<Ipv4Address, List<Ipv4Address>>> services) {
-    public NodePicture {
+    public DesiredNodeState {
         tasks = TableMap.immutable(tasks);
         networks = TableMap.immutable(networks);
         zones = TableMap.immutable(zones);
@@ -46,7 +46,7 @@ public record NodePicture(
     }
 
     /** For a node without overlay networking. */
-    public NodePicture(
+    public DesiredNodeState(
             Revision revision,
             NodeId node,
             SortedMap<TaskKey, TaskAssignment> tasks,
@@ -66,8 +66,8 @@ public record NodePicture(
     }
 
     /** Returns a copy with different DNS zones and published ports. */
-    public NodePicture with(SortedMap<NetworkId, DnsZone> otherZones, List<Frontend> otherFrontends) {
-        return new NodePicture(
+    public DesiredNodeState with(SortedMap<NetworkId, DnsZone> otherZones, List<Frontend> otherFrontends) {
+        return new DesiredNodeState(
                 revision, node, tasks, networks, otherZones, otherFrontends, endpoints, transit, services);
     }
 

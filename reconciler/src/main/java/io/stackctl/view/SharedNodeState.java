@@ -12,9 +12,9 @@ import java.util.List;
  * @param nodes the network paths between nodes
  * @param services the tasks behind each virtual IP
  */
-public record Common(
+public record SharedNodeState(
         Zones zones, List<Frontend> frontends, Endpoints endpoints, TransitNodes nodes, ServiceAddresses services) {
-    public Common {
+    public SharedNodeState {
         frontends = List.copyOf(frontends);
     }
 }

@@ -10,23 +10,23 @@ import java.util.List;
 import java.util.Optional;
 
 /** One slot of a service with all of its tasks, including ended tasks, oldest first. Never empty. */
-public record Place(Slot slot, List<Task> tasks) {
+public record SlotTasks(Slot slot, List<Task> tasks) {
     /** Groups the tasks of one service by slot, in slot order. */
-    public static List<Place> all(Iterable<Task> tasks) {
+    public static List<SlotTasks> all(Iterable<Task> tasks) {
         var sorted = new ArrayList<Task>();
         tasks.forEach(sorted::add);
-        sorted.sort(Place::bySlotAndAge);
-        var places = new ArrayList<Place>();
+        sorted.sort(SlotTasks::bySlotAndAge);
+        var tasksBySlot = new ArrayList<SlotTasks>();
         for (int from = 0; from < sorted.size(); ) {
             var slot = sorted.get(from).slot();
             int to = from + 1;
             while (to < sorted.size() && sorted.get(to).slot().equals(slot)) {
                 to++;
             }
-            places.add(new Place(slot, List.copyOf(sorted.subList(from, to))));
+            tasksBySlot.add(new SlotTasks(slot, List.copyOf(sorted.subList(from, to))));
             from = to;
         }
-        return places;
+        return tasksBySlot;
     }
 
     private static int bySlotAndAge(Task one, Task other) {
@@ -86,7 +86,7 @@ public record Place(Slot slot, List<Task> tasks) {
         return switch (task.serving()) {
             case Serving.Leaving(var _, var _, var target) -> target == end;
             case Serving.Draining(var _, var target) -> target == end;
-            case Serving.Pending _, Serving.In _, Serving.Out _ -> false;
+            case Serving.Pending _, Serving.InRotation _, Serving.OutOfRotation _ -> false;
         };
     }
 

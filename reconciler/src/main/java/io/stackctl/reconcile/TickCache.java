@@ -43,7 +43,7 @@ import java.util.function.Function;
  * A cache that a leader keeps between ticks to skip unchanged services. It is not state: an empty memo leads to the
  * same result, only more slowly. Each new leader starts with an empty memo. Not thread-safe.
  */
-public final class Memo {
+public final class TickCache {
     /**
      * A service that needed no changes. {@code applied} is empty if the service does not depend on the nodes' applied
      * revisions.
@@ -75,7 +75,7 @@ public final class Memo {
     private final Optional<TickBatches> batches;
 
     /** Creates an empty memo. The first tick that uses it examines everything. */
-    public Memo() {
+    public TickCache() {
         this.batches = Optional.empty();
     }
 
@@ -83,7 +83,7 @@ public final class Memo {
      * Creates a memo that also limits every tick but the first to services with about this many tasks. The other services
      * are left for the following ticks, so their changes come later than without a memo.
      */
-    public Memo(int tasksPerTick) {
+    public TickCache(int tasksPerTick) {
         if (tasksPerTick < 1) {
             throw new IllegalArgumentException("a tick must examine at least one task: " + tasksPerTick);
         }
@@ -237,7 +237,7 @@ public final class Memo {
     private static Set<ServiceId> affectedByVolumes(ClusterState before, ClusterState after) {
         return before.volumes() == after.volumes() || onlyStandbysAdvanced(before.volumes(), after.volumes())
                 ? Collections.emptySortedSet()
-                : TasksBySpec.services(after, Memo::dependsOnVolumes);
+                : TasksBySpec.services(after, TickCache::dependsOnVolumes);
     }
 
     /** Co-located services also depend on the volumes of their peers, but they are never idle. */

@@ -10,13 +10,13 @@ import java.util.stream.Stream;
  * The executed requests that a client may still retry. Immutable, like {@link Table}. Entries expire oldest first, so
  * they are also indexed by revision, which avoids a full scan on expiry.
  */
-public final class Answers {
-    public static final Answers NONE = new Answers(Table.empty(), Table.empty());
+public final class RequestResults {
+    public static final RequestResults NONE = new RequestResults(Table.empty(), Table.empty());
 
-    private final Table<RequestId, Answered> byRequest;
+    private final Table<RequestId, RequestResult> byRequest;
     private final Table<Revision, List<RequestId>> byRevision;
 
-    private Answers(Table<RequestId, Answered> byRequest, Table<Revision, List<RequestId>> byRevision) {
+    private RequestResults(Table<RequestId, RequestResult> byRequest, Table<Revision, List<RequestId>> byRevision) {
         this.byRequest = byRequest;
         this.byRevision = byRevision;
     }
@@ -25,7 +25,7 @@ public final class Answers {
         return byRequest.size();
     }
 
-    public Optional<Answered> get(RequestId request) {
+    public Optional<RequestResult> get(RequestId request) {
         return byRequest.get(request);
     }
 
@@ -47,7 +47,7 @@ public final class Answers {
      * Returns a copy with the given requests, all executed at one revision. A request that is already present keeps
      * only the new result.
      */
-    public Answers with(List<RequestId> requests, Answered result) {
+    public RequestResults with(List<RequestId> requests, RequestResult result) {
         if (requests.isEmpty()) {
             return this;
         }
@@ -60,10 +60,10 @@ public final class Answers {
         }
         var atRevision = new ArrayList<>(byRevision.get(result.revision()).orElse(List.of()));
         atRevision.addAll(requests);
-        return new Answers(updated, byRevision.with(result.revision(), List.copyOf(atRevision)));
+        return new RequestResults(updated, byRevision.with(result.revision(), List.copyOf(atRevision)));
     }
 
-    private Answers withoutAll(List<RequestId> requests) {
+    private RequestResults withoutAll(List<RequestId> requests) {
         var remaining = this;
         for (var request : requests) {
             remaining = remaining.without(request);
@@ -72,7 +72,7 @@ public final class Answers {
     }
 
     /** Returns a copy without the requests executed up to and including the given revision. */
-    public Answers after(Revision through) {
+    public RequestResults after(Revision through) {
         var remaining = byRequest;
         var revisions = byRevision;
         for (var requests : byRevision) {
@@ -85,10 +85,10 @@ public final class Answers {
             }
             revisions = revisions.without(revision);
         }
-        return remaining.size() == size() ? this : new Answers(remaining, revisions);
+        return remaining.size() == size() ? this : new RequestResults(remaining, revisions);
     }
 
-    private Answers without(RequestId request) {
+    private RequestResults without(RequestId request) {
         var result = byRequest.get(request);
         if (result.isEmpty()) {
             return this;
@@ -97,14 +97,14 @@ public final class Answers {
         var remaining = byRevision.get(revision).orElseThrow().stream()
                 .filter(other -> !other.equals(request))
                 .toList();
-        return new Answers(
+        return new RequestResults(
                 byRequest.without(request),
                 remaining.isEmpty() ? byRevision.without(revision) : byRevision.with(revision, remaining));
     }
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof Answers that && byRequest.equals(that.byRequest);
+        return other instanceof RequestResults that && byRequest.equals(that.byRequest);
     }
 
     @Override

@@ -6,7 +6,7 @@ import io.stackctl.cluster.reason.SyncState;
  * Whether a ready node applies DNS and load balancer updates in time. Versions before log format 9 read the value from
  * the node's status message, so the stored texts must not change. Use {@link #explain} for display.
  */
-public enum Lag {
+public enum SyncLag {
     NONE(""),
 
     /** The node is out of sync. It gets no new tasks, and deploys do not wait for it. */
@@ -22,15 +22,15 @@ public enum Lag {
 
     private final String message;
 
-    Lag(String message) {
+    SyncLag(String message) {
         this.message = message;
     }
 
-    public static Lag of(Node node) {
+    public static SyncLag of(Node node) {
         return of(node.status().sync());
     }
 
-    static Lag of(SyncState sync) {
+    static SyncLag of(SyncState sync) {
         return switch (sync) {
             case IN_SYNC, SHUTTING_DOWN -> NONE;
             case EXCLUDED -> BEHIND;

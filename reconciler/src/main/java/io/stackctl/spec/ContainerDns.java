@@ -9,7 +9,7 @@ import java.util.Optional;
  * @param hosts extra entries for the hosts file, in compose file order
  * @param servers DNS servers to use instead of the cluster's
  */
-public record Naming(
+public record ContainerDns(
         Optional<String> hostname,
         Optional<String> domain,
         List<Host> hosts,
@@ -19,10 +19,10 @@ public record Naming(
     /** One line of the hosts file. {@code address} may be {@code host-gateway}. */
     public record Host(String name, String address) {}
 
-    public static final Naming DEFAULT =
-            new Naming(Optional.empty(), Optional.empty(), List.of(), List.of(), List.of(), List.of());
+    public static final ContainerDns DEFAULT =
+            new ContainerDns(Optional.empty(), Optional.empty(), List.of(), List.of(), List.of(), List.of());
 
-    public Naming {
+    public ContainerDns {
         hosts = List.copyOf(hosts);
         servers = List.copyOf(servers);
         search = List.copyOf(search);
@@ -31,7 +31,7 @@ public record Naming(
 
     /** The DNS servers that are IP addresses. Other values have no effect, and Docker 29 clients cannot parse them. */
     public List<String> validServers() {
-        return servers.stream().filter(Naming::isServer).toList();
+        return servers.stream().filter(ContainerDns::isServer).toList();
     }
 
     /** Whether the text is an IP address in the strict sense: no leading zeros, and a zone only for IPv6. */

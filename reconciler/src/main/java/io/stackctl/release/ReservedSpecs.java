@@ -14,8 +14,8 @@ import java.util.stream.Stream;
  * Determines which specs are still needed, and therefore which service names, published ports, networks, secrets and
  * configs are reserved.
  */
-public final class Claims {
-    private Claims() {}
+public final class ReservedSpecs {
+    private ReservedSpecs() {}
 
     /**
      * A spec that is not currently running, but that an unfinished release may still need to run.
@@ -33,7 +33,7 @@ public final class Claims {
                 .values()
                 .flatMap(stack -> Release.of(state, stack).stream())
                 .filter(Release::undecided)
-                .flatMap(Claims::reserved);
+                .flatMap(ReservedSpecs::reserved);
     }
 
     private static Stream<Reservation> reserved(Release release) {

@@ -11,20 +11,20 @@ import java.util.SortedSet;
  * Builds desired node states without the parts (assignments, DNS names, addresses, published ports) that cannot be
  * computed.
  */
-public final class PartialPictures {
-    private PartialPictures() {}
+public final class PartialNodeStates {
+    private PartialNodeStates() {}
 
     /**
      * Returns the cluster state without any assignments, DNS names, addresses or published ports. An agent that
      * received this would remove all its containers.
      */
-    public static Pictures withoutViews(ClusterState state) {
-        var empty = Pictures.of(ClusterState.EMPTY);
-        return new Pictures(state, empty.byNode(), empty.names(), empty.frontends(), empty.common());
+    public static DesiredNodeStates withoutViews(ClusterState state) {
+        var empty = DesiredNodeStates.of(ClusterState.EMPTY);
+        return new DesiredNodeStates(state, empty.byNode(), empty.names(), empty.frontends(), empty.common());
     }
 
     /** Keeps the tasks of the skipped workloads assigned, but omits their DNS names, addresses and published ports. */
-    public static Pictures without(ClusterState state, SortedSet<Workload> skipped, ViewGuard guard) {
+    public static DesiredNodeStates without(ClusterState state, SortedSet<Workload> skipped, ViewGuard guard) {
         var remaining = state;
         var tasks = new ArrayList<Task>();
         for (var service : state.services()) {
@@ -33,7 +33,7 @@ public final class PartialPictures {
                 state.tasks().of(service.id()).forEach((_, task) -> tasks.add(task));
             }
         }
-        var partial = Pictures.of(
+        var partial = DesiredNodeStates.of(
                 remaining.with(tasks.stream()
                         .<Change>map(task -> new Change.RemoveTask(task.key()))
                         .toList()),
@@ -42,6 +42,6 @@ public final class PartialPictures {
         for (var task : tasks) {
             byNode = GuardedViews.withAssignment(guard, byNode, state, task);
         }
-        return new Pictures(state, byNode, partial.names(), partial.frontends(), partial.common());
+        return new DesiredNodeStates(state, byNode, partial.names(), partial.frontends(), partial.common());
     }
 }

@@ -27,7 +27,7 @@ import java.util.function.BiFunction;
  * @param names the changes to zones that the node already has
  * @param ports the changes to the frontends
  */
-public record PictureDelta(
+public record NodeStateDelta(
         SortedMap<TaskKey, TaskAssignment> tasks,
         SortedSet<TaskKey> removedTasks,
         SortedMap<NetworkId, NetworkAssignment> networks,
@@ -48,7 +48,7 @@ public record PictureDelta(
     private static final BiFunction<Table<Ipv4Address, String>, Table<Ipv4Address, String>, AddressTableDelta<String>>
             ENDPOINT_DIFF = AddressTableDelta::between;
 
-    public PictureDelta {
+    public NodeStateDelta {
         tasks = Immutable.sorted((Map<TaskKey, TaskAssignment>) tasks);
         removedTasks = Immutable.sorted((Collection<TaskKey>) removedTasks);
         networks = Immutable.sorted((Map<NetworkId, NetworkAssignment>) networks);
@@ -61,7 +61,7 @@ public record PictureDelta(
     }
 
     /** {@code comparisons} is shared by all callers that send the same change to other nodes. */
-    public static PictureDelta between(NodePicture before, NodePicture after, Comparisons comparisons) {
+    public static NodeStateDelta between(DesiredNodeState before, DesiredNodeState after, Comparisons comparisons) {
         return between(
                 before,
                 after,
@@ -73,12 +73,12 @@ public record PictureDelta(
     }
 
     /** Computes a smaller delta that contains only the changes within DNS zones and published ports. */
-    public static PictureDelta inDetail(NodePicture before, NodePicture after) {
+    public static NodeStateDelta inDetail(DesiredNodeState before, DesiredNodeState after) {
         return inDetail(before, after, Comparisons.UNCACHED);
     }
 
     /** {@code comparisons} is shared by all callers that send the same change to other nodes. */
-    public static PictureDelta inDetail(NodePicture before, NodePicture after, Comparisons comparisons) {
+    public static NodeStateDelta inDetail(DesiredNodeState before, DesiredNodeState after, Comparisons comparisons) {
         var zones = new TreeMap<NetworkId, DnsZone>();
         var names = new TreeMap<NetworkId, ZoneDelta>();
         TableMap.forEachReplaced(before.zones(), after.zones(), (network, zone) -> {
@@ -101,9 +101,9 @@ public record PictureDelta(
                 ports.orElse(FrontendDelta.NONE));
     }
 
-    private static PictureDelta between(
-            NodePicture before,
-            NodePicture after,
+    private static NodeStateDelta between(
+            DesiredNodeState before,
+            DesiredNodeState after,
             SortedMap<NetworkId, DnsZone> zones,
             Optional<List<Frontend>> frontends,
             Comparisons comparisons,
@@ -115,7 +115,7 @@ public record PictureDelta(
             var old = before.endpoints().getOrDefault(network, Table.empty());
             comparisons.between(old, current, ENDPOINT_DIFF).addTo(network, endpoints, removedAddresses);
         });
-        return new PictureDelta(
+        return new NodeStateDelta(
                 addedOrChanged(before.tasks(), after.tasks()),
                 removed(before.tasks(), after.tasks()),
                 addedOrChanged(before.networks(), after.networks()),
@@ -151,9 +151,9 @@ public record PictureDelta(
     }
 
     /** Returns the node's desired state after applying this delta. */
-    public NodePicture appliedTo(NodePicture before, io.stackctl.cluster.Revision revision) {
+    public DesiredNodeState appliedTo(DesiredNodeState before, io.stackctl.cluster.Revision revision) {
         var newEndpoints = endpointsAfter(before);
-        return new NodePicture(
+        return new DesiredNodeState(
                 revision,
                 before.node(),
                 merged(before.tasks(), tasks, removedTasks),
@@ -165,13 +165,13 @@ public record PictureDelta(
                 services.appliedTo(before, Immutable.sorted(newEndpoints.keySet())));
     }
 
-    private SortedMap<NetworkId, DnsZone> zonesAfter(NodePicture before) {
+    private SortedMap<NetworkId, DnsZone> zonesAfter(DesiredNodeState before) {
         var after = merged(before.zones(), zones, removedZones);
         names.forEach((network, delta) -> after.computeIfPresent(network, (_, zone) -> delta.appliedTo(zone)));
         return after;
     }
 
-    private SortedMap<NetworkId, Table<Ipv4Address, String>> endpointsAfter(NodePicture before) {
+    private SortedMap<NetworkId, Table<Ipv4Address, String>> endpointsAfter(DesiredNodeState before) {
         var after = new TreeMap<>(before.endpoints());
         after.keySet().removeAll(removedNetworks);
         networks.forEach((id, network) -> {

@@ -33,15 +33,15 @@ import java.util.stream.Stream;
  * @param frontends the published ports by service
  * @param common the part that all nodes share
  */
-public record Pictures(
+public record DesiredNodeStates(
         ClusterState state,
         Table<NodeId, Table<TaskKey, TaskAssignment>> byNode,
         Table<NetworkId, Table<ServiceId, SortedMap<String, List<Ipv4Address>>>> names,
         Table<ServiceId, List<Frontend>> frontends,
-        Common common) {
+        SharedNodeState common) {
 
     /** Computes everything from the full state. Called once, when a manager starts or has loaded a snapshot. */
-    public static Pictures of(ClusterState state) {
+    public static DesiredNodeStates of(ClusterState state) {
         return of(state, ViewGuard.NONE);
     }
 
@@ -49,7 +49,7 @@ public record Pictures(
      * Computes everything from the full state. {@code guard} can keep an exception for one service from affecting the
      * others.
      */
-    public static Pictures of(ClusterState state, ViewGuard guard) {
+    public static DesiredNodeStates of(ClusterState state, ViewGuard guard) {
         var tasks = Table.<NodeId, Table<TaskKey, TaskAssignment>>empty();
         var endpoints = Endpoints.NONE;
         for (var task : state.tasks().values().toList()) {
@@ -69,12 +69,12 @@ public record Pictures(
         for (var network : state.networks()) {
             endpoints = endpoints.with(network.id(), NodeBridges.of(state, network.id()));
         }
-        return new Pictures(
+        return new DesiredNodeStates(
                         state,
                         tasks,
                         Table.empty(),
                         Table.empty(),
-                        new Common(
+                        new SharedNodeState(
                                 Zones.NONE.with(state, Table.empty(), List.of()),
                                 Frontends.inOrder(Table.empty()),
                                 Endpoints.NONE,
@@ -96,7 +96,7 @@ public record Pictures(
      * transaction may change a task and then remove it together with its spec. {@code guard} can keep an exception for
      * one service from affecting the others.
      */
-    public Pictures next(ClusterState after, List<Change> changes, ViewGuard guard) {
+    public DesiredNodeStates next(ClusterState after, List<Change> changes, ViewGuard guard) {
         var changed = changedObjects(after, changes);
         var rerouted = changed.nodes().stream()
                 .filter(node -> !hasSameNetworking(after, node))
@@ -121,7 +121,7 @@ public record Pictures(
         var bridgeNetworks = NodeBridges.changedNetworks(state, after, changed.networks(), changed.nodes());
         var attachedNetworks = new TreeSet<NetworkId>();
         var attached = withAttachedContainers(withoutBridges(bridgeNetworks), after, changed.nodes(), attachedNetworks);
-        return new Pictures(after, assignments(guard, after, tasks), names, frontends, common)
+        return new DesiredNodeStates(after, assignments(guard, after, tasks), names, frontends, common)
                 .withZones(DnsHosts.next(common.zones(), state, after, tasks, changed.services(), attachedNetworks))
                 .withServices(
                         guard,
@@ -136,7 +136,7 @@ public record Pictures(
     private static boolean isServing(ClusterState state, TaskKey key) {
         return state.tasks()
                 .get(key)
-                .filter(task -> task.serving() instanceof Serving.In)
+                .filter(task -> task.serving() instanceof Serving.InRotation)
                 .isPresent();
     }
 
@@ -202,7 +202,7 @@ public record Pictures(
                         Change.RemoveBackupStatus _,
                         Change.PutFormerVirtualIps _,
                         Change.RemoveFormerVirtualIps _,
-                        Change.RemoveAnswers _,
+                        Change.RemoveRequestResults _,
                         Change.NoteUse _ -> {}
             }
         }
@@ -293,13 +293,13 @@ public record Pictures(
                         .toList();
     }
 
-    private Pictures withZones(Zones zones) {
-        return new Pictures(
+    private DesiredNodeStates withZones(Zones zones) {
+        return new DesiredNodeStates(
                 state,
                 byNode,
                 names,
                 frontends,
-                new Common(zones, common.frontends(), common.endpoints(), common.nodes(), common.services()));
+                new SharedNodeState(zones, common.frontends(), common.endpoints(), common.nodes(), common.services()));
     }
 
     /**
@@ -406,12 +406,13 @@ public record Pictures(
     }
 
     /** The desired state of the node. */
-    public NodePicture picture(NodeId node) {
+    public DesiredNodeState desiredState(NodeId node) {
         return new NodeStateAssembler(this, node).fromScratch();
     }
 
-    /** Like {@link #picture}, but reuses the unchanged parts of {@code known}, the node's state in {@code before}. */
-    public NodePicture pictureAfter(Pictures before, NodePicture known, Comparisons comparisons) {
+    /** Like {@link #desiredState}, but reuses the unchanged parts of {@code known}, the node's state in {@code before}. */
+    public DesiredNodeState desiredStateAfter(
+            DesiredNodeStates before, DesiredNodeState known, Comparisons comparisons) {
         return new NodeStateAssembler(this, known.node()).from(before, known, comparisons);
     }
 
@@ -446,7 +447,7 @@ public record Pictures(
      * that changed themselves. {@code attachedNetworks} lists the networks whose standalone containers changed.
      */
     @SuppressWarnings("ReferenceEquality") // An equal but distinct table only costs an extra sort.
-    private Pictures withServices(
+    private DesiredNodeStates withServices(
             ViewGuard guard,
             Collection<ServiceId> touched,
             SortedSet<ServiceId> changedServices,
@@ -485,7 +486,7 @@ public record Pictures(
         var zones = common.zones().with(state, allNames, changedZones);
         boolean frontendsUnchanged = allFrontends == frontends;
         var inOrder = frontendsUnchanged ? common.frontends() : Frontends.inOrder(allFrontends);
-        var newCommon = new Common(zones, inOrder, endpoints, nodes, addresses);
-        return new Pictures(state, byNode, allNames, allFrontends, newCommon);
+        var newCommon = new SharedNodeState(zones, inOrder, endpoints, nodes, addresses);
+        return new DesiredNodeStates(state, byNode, allNames, allFrontends, newCommon);
     }
 }

@@ -11,8 +11,8 @@ import java.util.Optional;
  * @param lease present for tasks that must never run twice at the same time; empty for tasks that keep running without
  *     contact with the managers
  */
-public record Pace(Duration drain, Duration progressDeadline, Optional<Lease> lease) {
-    public Pace {
+public record TaskTimings(Duration drain, Duration progressDeadline, Optional<Lease> lease) {
+    public TaskTimings {
         if (drain.isNegative() || progressDeadline.isNegative() || progressDeadline.isZero()) {
             throw new IllegalArgumentException(
                     "drain must not be negative, and the progress deadline must be positive");
@@ -20,7 +20,7 @@ public record Pace(Duration drain, Duration progressDeadline, Optional<Lease> le
     }
 
     /** Creates timings without a lease. */
-    public Pace(Duration drain, Duration progressDeadline) {
+    public TaskTimings(Duration drain, Duration progressDeadline) {
         this(drain, progressDeadline, Optional.empty());
     }
 }
