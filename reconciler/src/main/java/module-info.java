@@ -13,10 +13,7 @@ module io.stackctl.reconciler {
 
     exports io.stackctl.backup;
     exports io.stackctl.cluster;
-    exports io.stackctl.cluster.format;
-    exports io.stackctl.cluster.lineage;
     exports io.stackctl.cluster.reason;
-    exports io.stackctl.cluster.standby;
     exports io.stackctl.event;
     exports io.stackctl.identity;
     exports io.stackctl.inspect;
@@ -30,19 +27,14 @@ module io.stackctl.reconciler {
     exports io.stackctl.reconcile;
     exports io.stackctl.rehearsal;
     exports io.stackctl.release;
-    exports io.stackctl.release.history;
-    exports io.stackctl.release.rollback;
-    exports io.stackctl.release.run;
     exports io.stackctl.report;
     exports io.stackctl.rollout;
     exports io.stackctl.schedule;
     exports io.stackctl.spec;
     exports io.stackctl.spec.archive;
     exports io.stackctl.spec.backup;
-    exports io.stackctl.spec.limits;
     exports io.stackctl.spec.project;
     exports io.stackctl.spec.standby;
-    exports io.stackctl.spec.standby.rules;
     exports io.stackctl.standby;
     exports io.stackctl.storage;
     exports io.stackctl.template;

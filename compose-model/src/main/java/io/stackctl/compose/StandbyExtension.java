@@ -5,7 +5,7 @@ import io.stackctl.compose.model.Service;
 import io.stackctl.diagnostic.Code;
 import io.stackctl.diagnostic.Diagnostic;
 import io.stackctl.diagnostic.Diagnostics;
-import io.stackctl.spec.standby.StandbyPolicy;
+import io.stackctl.spec.StandbyPolicy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -11,7 +11,6 @@ import io.stackctl.compose.model.ComposeFile;
 import io.stackctl.compose.model.Deploy;
 import io.stackctl.compose.model.Located;
 import io.stackctl.compose.model.Service;
-import io.stackctl.convert.hostpath.HostDirectories;
 import io.stackctl.diagnostic.Diagnostics;
 import io.stackctl.spec.Constraint;
 import io.stackctl.spec.Defaults;

@@ -13,7 +13,7 @@ import io.stackctl.spec.ConfigSpec;
 import io.stackctl.spec.SecretSpec;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.StackSpec;
-import io.stackctl.spec.standby.rules.StandbyLeases;
+import io.stackctl.spec.standby.StandbyLeases;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.List;

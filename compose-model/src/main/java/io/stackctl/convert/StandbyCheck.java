@@ -5,7 +5,7 @@ import io.stackctl.diagnostic.Code;
 import io.stackctl.diagnostic.Diagnostic;
 import io.stackctl.diagnostic.Diagnostics;
 import io.stackctl.spec.StackSpec;
-import io.stackctl.spec.standby.rules.StandbyConflicts;
+import io.stackctl.spec.standby.StandbyConflicts;
 import io.stackctl.yaml.Yaml;
 import io.stackctl.yaml.YamlPath;
 import java.util.List;

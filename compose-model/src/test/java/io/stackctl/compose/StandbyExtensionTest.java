@@ -8,7 +8,7 @@ import io.stackctl.spec.Mode;
 import io.stackctl.spec.RunOnce;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.StackSpec;
-import io.stackctl.spec.standby.StandbyPolicy;
+import io.stackctl.spec.StandbyPolicy;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -1,10 +1,10 @@
 package io.stackctl.backup;
 
+import io.stackctl.cluster.BackupLines;
 import io.stackctl.cluster.BackupStatus;
 import io.stackctl.cluster.BackupStatus.Kind;
 import io.stackctl.cluster.BackupStatus.Subject;
 import io.stackctl.cluster.ClusterState;
-import io.stackctl.cluster.lineage.BackupLines;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;

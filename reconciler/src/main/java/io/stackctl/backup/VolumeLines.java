@@ -1,11 +1,11 @@
 package io.stackctl.backup;
 
+import io.stackctl.cluster.BackupLines;
+import io.stackctl.cluster.BackupLines.Deletion;
 import io.stackctl.cluster.BackupStatus;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.LocalVolume;
-import io.stackctl.cluster.lineage.BackupLines;
-import io.stackctl.cluster.lineage.BackupLines.Deletion;
 import io.stackctl.storage.KeptNames;
 import io.stackctl.volume.VolumeOperations.Outcome;
 import io.stackctl.volume.VolumeUsers;

@@ -1,7 +1,6 @@
 package io.stackctl.cluster;
 
 import io.stackctl.cluster.copy.ClusterSettingsCopy;
-import io.stackctl.cluster.lineage.BackupLines;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Subnet;
 import java.time.Duration;

@@ -1,6 +1,5 @@
 package io.stackctl.cluster;
 
-import io.stackctl.cluster.standby.StandbyState;
 import io.stackctl.spec.Immutable;
 import java.time.Instant;
 import java.util.Comparator;

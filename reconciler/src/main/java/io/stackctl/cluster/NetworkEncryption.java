@@ -1,6 +1,5 @@
 package io.stackctl.cluster;
 
-import io.stackctl.cluster.format.Feature;
 import io.stackctl.spec.NetworkSpec;
 import io.stackctl.spec.PortSpec;
 import java.util.List;

@@ -2,7 +2,6 @@ package io.stackctl.cluster;
 
 import io.stackctl.cluster.copy.NodeCopy;
 import io.stackctl.cluster.copy.NodeDescriptionCopy;
-import io.stackctl.cluster.format.Feature;
 import io.stackctl.cluster.reason.SyncState;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Ipv4Address;

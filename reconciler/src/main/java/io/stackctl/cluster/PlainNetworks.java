@@ -1,6 +1,5 @@
 package io.stackctl.cluster;
 
-import io.stackctl.cluster.format.Feature;
 import io.stackctl.spec.NetworkSpec;
 import java.util.List;
 import java.util.TreeSet;

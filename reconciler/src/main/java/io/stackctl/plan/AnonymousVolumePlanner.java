@@ -1,8 +1,8 @@
 package io.stackctl.plan;
 
+import io.stackctl.cluster.Feature;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
-import io.stackctl.cluster.format.Feature;
 import io.stackctl.spec.AnonymousVolumeName;
 import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.ServiceSpec;

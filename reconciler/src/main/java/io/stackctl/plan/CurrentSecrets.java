@@ -4,7 +4,7 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.SecretId;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.StoredSecret;
-import io.stackctl.release.rollback.SecretChanges;
+import io.stackctl.release.SecretChanges;
 import io.stackctl.spec.FileReference;
 import io.stackctl.spec.ServiceSpec;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.stackctl.plan;
 
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Feature;
 import io.stackctl.cluster.Network;
 import io.stackctl.cluster.NetworkEncryption;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Vxlan;
-import io.stackctl.cluster.format.Feature;
 import io.stackctl.spec.NetworkSpec;
 import java.util.List;
 import java.util.Optional;

@@ -6,7 +6,7 @@ import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.reason.RevisionOrigin;
 import io.stackctl.plan.InputChanges.Cause;
 import io.stackctl.plan.InputChanges.Found;
-import io.stackctl.release.run.RunTemplates;
+import io.stackctl.release.RunTemplates;
 import io.stackctl.spec.ServiceSpec;
 import java.util.ArrayList;
 import java.util.List;

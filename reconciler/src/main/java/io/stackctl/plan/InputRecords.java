@@ -1,9 +1,9 @@
 package io.stackctl.plan;
 
 import io.stackctl.cluster.DeployInput;
+import io.stackctl.cluster.Feature;
 import io.stackctl.cluster.Limits;
 import io.stackctl.cluster.StackRevision;
-import io.stackctl.cluster.format.Feature;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;

@@ -5,7 +5,7 @@ import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.StopCause;
 import io.stackctl.cluster.reason.RolloutCause;
-import io.stackctl.release.run.RunTemplates;
+import io.stackctl.release.RunTemplates;
 import java.time.Instant;
 import java.util.List;
 

@@ -1,11 +1,11 @@
 package io.stackctl.plan;
 
 import io.stackctl.cluster.Change;
+import io.stackctl.cluster.Feature;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.SourceRepository;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
-import io.stackctl.cluster.format.Feature;
 import io.stackctl.spec.project.ProjectLabels;
 import java.util.ArrayList;
 import java.util.Comparator;

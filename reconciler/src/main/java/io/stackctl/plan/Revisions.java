@@ -1,12 +1,12 @@
 package io.stackctl.plan;
 
 import io.stackctl.cluster.Change;
+import io.stackctl.cluster.Feature;
 import io.stackctl.cluster.Limits;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
-import io.stackctl.cluster.format.Feature;
-import io.stackctl.release.history.AcceptedRevisions;
-import io.stackctl.release.run.RunTemplates;
+import io.stackctl.release.AcceptedRevisions;
+import io.stackctl.release.RunTemplates;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

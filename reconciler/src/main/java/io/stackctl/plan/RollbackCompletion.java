@@ -8,7 +8,7 @@ import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.release.Release;
-import io.stackctl.release.rollback.Rollbacks;
+import io.stackctl.release.Rollbacks;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

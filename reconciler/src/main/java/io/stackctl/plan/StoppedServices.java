@@ -2,11 +2,11 @@ package io.stackctl.plan;
 
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Feature;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.StackId;
 import io.stackctl.cluster.StopCause;
-import io.stackctl.cluster.format.Feature;
-import io.stackctl.release.run.RunTemplates;
+import io.stackctl.release.RunTemplates;
 import io.stackctl.rollout.ServiceClients;
 import io.stackctl.spec.ServiceSpec;
 import java.util.ArrayDeque;

@@ -10,7 +10,7 @@ import io.stackctl.spec.DataDirectory;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.ServiceSpec;
-import io.stackctl.spec.standby.StandbyPolicy;
+import io.stackctl.spec.StandbyPolicy;
 import io.stackctl.storage.SharedStorage;
 import io.stackctl.storage.TasksBySpec;
 import io.stackctl.storage.VolumeRemedies;

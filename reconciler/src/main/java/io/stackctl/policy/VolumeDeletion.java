@@ -1,8 +1,8 @@
 package io.stackctl.policy;
 
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Feature;
 import io.stackctl.cluster.Grant;
-import io.stackctl.cluster.format.Feature;
 import java.util.Optional;
 import java.util.stream.Stream;
 

@@ -8,7 +8,7 @@ import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.reason.RevisionOrigin;
 import io.stackctl.release.Release;
-import io.stackctl.release.run.RunTemplates;
+import io.stackctl.release.RunTemplates;
 import io.stackctl.report.FailureCause;
 import io.stackctl.report.FailureCauses;
 import io.stackctl.report.ReleaseFacts;

@@ -16,7 +16,7 @@ import io.stackctl.rollout.SlotHealth;
 import io.stackctl.schedule.SlotTasks;
 import io.stackctl.spec.Restart;
 import io.stackctl.spec.ServiceSpec;
-import io.stackctl.spec.standby.StandbyPolicy;
+import io.stackctl.spec.StandbyPolicy;
 import io.stackctl.volume.VolumeMount;
 import java.time.Instant;
 import java.util.Optional;

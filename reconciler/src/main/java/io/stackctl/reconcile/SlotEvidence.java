@@ -4,7 +4,7 @@ import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
 import io.stackctl.reconcile.SlotRolloutState.Stage;
-import io.stackctl.release.rollback.Rollbacks;
+import io.stackctl.release.Rollbacks;
 import io.stackctl.rollout.SlotAvailability.State;
 import io.stackctl.rollout.SlotHealth;
 import io.stackctl.schedule.SlotTasks;

@@ -1,12 +1,12 @@
 package io.stackctl.reconcile;
 
+import io.stackctl.cluster.Feature;
 import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
-import io.stackctl.cluster.format.Feature;
 import io.stackctl.cluster.reason.Advice;
 import io.stackctl.schedule.Constraints;
 import io.stackctl.schedule.SlotTasks;

@@ -2,7 +2,7 @@ package io.stackctl.report;
 
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Task;
-import io.stackctl.release.rollback.SecretChanges;
+import io.stackctl.release.SecretChanges;
 import io.stackctl.rollout.SlotHealth;
 import java.util.ArrayList;
 import java.util.List;

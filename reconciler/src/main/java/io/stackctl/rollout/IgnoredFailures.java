@@ -7,7 +7,7 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.Task;
 import io.stackctl.release.Release;
-import io.stackctl.release.rollback.Rollbacks;
+import io.stackctl.release.Rollbacks;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.Restart;
 import io.stackctl.spec.ServiceSpec;

@@ -1,4 +1,4 @@
-/** The decisions about slots that the planner, the updater and the CLI share. The module does not export this package. */
+/** The decisions about slots that the planner, the updater and the CLI share. */
 @NullMarked
 package io.stackctl.rollout;
 

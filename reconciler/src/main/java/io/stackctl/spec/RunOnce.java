@@ -1,6 +1,5 @@
 package io.stackctl.spec;
 
-import io.stackctl.spec.standby.StandbyPolicy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -2,10 +2,10 @@ package io.stackctl.standby;
 
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.StandbyState;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.Advice;
 import io.stackctl.cluster.reason.WaitReason;
-import io.stackctl.cluster.standby.StandbyState;
 import io.stackctl.spec.Lease;
 import io.stackctl.volume.VolumeMount;
 import io.stackctl.volume.VolumeReasons;

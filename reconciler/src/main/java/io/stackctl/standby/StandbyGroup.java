@@ -2,9 +2,9 @@ package io.stackctl.standby;
 
 import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.NodeId;
-import io.stackctl.cluster.standby.StandbyState;
+import io.stackctl.cluster.StandbyState;
 import io.stackctl.spec.DataDirectory;
-import io.stackctl.spec.standby.StandbyPolicy;
+import io.stackctl.spec.StandbyPolicy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;

@@ -1,6 +1,6 @@
 package io.stackctl.standby;
 
-import io.stackctl.cluster.standby.StandbyState;
+import io.stackctl.cluster.StandbyState;
 import java.time.Duration;
 import java.time.Instant;
 

@@ -3,7 +3,7 @@ package io.stackctl.standby;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.NodeId;
-import io.stackctl.cluster.standby.StandbyState;
+import io.stackctl.cluster.StandbyState;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -5,7 +5,7 @@ import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.SpecKey;
-import io.stackctl.cluster.standby.StandbyState;
+import io.stackctl.cluster.StandbyState;
 import io.stackctl.schedule.NodeLoads;
 import io.stackctl.schedule.Scheduler;
 import io.stackctl.volume.VolumeOperations;

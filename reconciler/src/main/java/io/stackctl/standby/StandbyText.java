@@ -3,7 +3,7 @@ package io.stackctl.standby;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
-import io.stackctl.cluster.standby.StandbyState;
+import io.stackctl.cluster.StandbyState;
 import io.stackctl.storage.VolumeRemedies;
 import io.stackctl.volume.VolumeReasons;
 import java.time.Instant;

@@ -1,4 +1,4 @@
-/** What a task's mounts contain, for the planner and the reconciler. The module does not export this package. */
+/** What a task's mounts contain, for the planner and the reconciler. */
 @NullMarked
 package io.stackctl.storage;
 

@@ -3,6 +3,7 @@ package io.stackctl.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.stackctl.cluster.BackupLines;
 import io.stackctl.cluster.BackupRepository;
 import io.stackctl.cluster.BackupStatus;
 import io.stackctl.cluster.BackupStatus.Kind;
@@ -21,7 +22,6 @@ import io.stackctl.cluster.SpecVersion;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackId;
 import io.stackctl.cluster.StackRevision;
-import io.stackctl.cluster.lineage.BackupLines;
 import io.stackctl.cluster.reason.RevisionOrigin;
 import io.stackctl.plan.Deploys;
 import io.stackctl.problem.Problem;

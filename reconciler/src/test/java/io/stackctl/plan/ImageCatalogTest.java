@@ -3,11 +3,11 @@ package io.stackctl.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.Change;
+import io.stackctl.cluster.Feature;
 import io.stackctl.cluster.Grant;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.StoredImage;
 import io.stackctl.cluster.VisibleState;
-import io.stackctl.cluster.format.Feature;
 import io.stackctl.schedule.ImageVariants;
 import io.stackctl.spec.ContainerSpec;
 import io.stackctl.spec.Platform;

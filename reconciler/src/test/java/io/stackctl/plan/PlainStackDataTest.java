@@ -3,12 +3,12 @@ package io.stackctl.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.Change;
+import io.stackctl.cluster.Feature;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Status;
 import io.stackctl.cluster.Task;
-import io.stackctl.cluster.format.Feature;
 import io.stackctl.reconcile.Observed;
 import io.stackctl.reconcile.Reconciler;
 import io.stackctl.spec.AnonymousVolumes;

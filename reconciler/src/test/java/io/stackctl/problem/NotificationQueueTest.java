@@ -3,8 +3,8 @@ package io.stackctl.problem;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.Bytes;
+import io.stackctl.cluster.Feature;
 import io.stackctl.cluster.Webhook;
-import io.stackctl.cluster.format.Feature;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

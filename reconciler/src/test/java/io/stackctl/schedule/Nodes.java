@@ -1,10 +1,10 @@
 package io.stackctl.schedule;
 
 import io.stackctl.cluster.DataPath;
+import io.stackctl.cluster.Feature;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeCondition;
 import io.stackctl.cluster.NodeId;
-import io.stackctl.cluster.format.Feature;
 import io.stackctl.cluster.reason.Advice;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Platform;

@@ -2,8 +2,8 @@ package io.stackctl.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stackctl.cluster.Feature;
 import io.stackctl.cluster.Node;
-import io.stackctl.cluster.format.Feature;
 import io.stackctl.plan.DataLoss;
 import io.stackctl.plan.DeployOptions;
 import io.stackctl.plan.Hazard;

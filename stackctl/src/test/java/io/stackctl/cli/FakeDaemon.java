@@ -3,7 +3,7 @@ package io.stackctl.cli;
 import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
-import io.stackctl.cluster.format.Feature;
+import io.stackctl.cluster.Feature;
 import io.stackctl.wire.proto.ClusterMessage;
 import io.stackctl.wire.proto.DaemonGrpc;
 import io.stackctl.wire.proto.DaemonStatusReply;

@@ -1,10 +1,10 @@
 package io.stackctl.benchmark;
 
+import io.stackctl.cluster.Feature;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Status;
-import io.stackctl.cluster.format.Feature;
 import io.stackctl.node.agent.link.GrpcManagerLink;
 import io.stackctl.node.agent.link.ManagerLink;
 import io.stackctl.node.agent.link.ManagerLink.LinkBroken;

@@ -1,9 +1,9 @@
 package io.stackctl.node.agent;
 
 import io.stackctl.cluster.Bytes;
+import io.stackctl.cluster.Feature;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Revision;
-import io.stackctl.cluster.format.Feature;
 import io.stackctl.node.agent.condition.ClockCheck;
 import io.stackctl.node.agent.condition.ConditionMonitor;
 import io.stackctl.node.agent.link.ContentAssembler;

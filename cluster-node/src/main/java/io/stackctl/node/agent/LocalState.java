@@ -1,11 +1,11 @@
 package io.stackctl.node.agent;
 
+import io.stackctl.cluster.Feature;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.Status;
 import io.stackctl.cluster.TaskId;
 import io.stackctl.cluster.TaskKey;
-import io.stackctl.cluster.format.Feature;
 import io.stackctl.node.limits.AgentLimits;
 import io.stackctl.node.store.DurableFiles;
 import io.stackctl.view.DesiredNodeState;

@@ -9,7 +9,7 @@ import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.Status;
-import io.stackctl.cluster.format.Feature;
+import io.stackctl.cluster.Feature;
 import io.stackctl.wire.FieldFormats;
 import io.stackctl.wire.ReaderFormat;
 import io.stackctl.wire.UpgradeContract;

@@ -1,8 +1,8 @@
 package io.stackctl.node.store;
 
 import io.stackctl.cluster.ClusterSettings;
+import io.stackctl.cluster.Feature;
 import io.stackctl.cluster.Transaction;
-import io.stackctl.cluster.format.Feature;
 import io.stackctl.wire.DecodeException;
 import io.stackctl.wire.ReaderFormat;
 import io.stackctl.wire.TransactionCodec;

@@ -1,6 +1,6 @@
 package io.stackctl.node.store;
 
-import io.stackctl.cluster.format.Feature;
+import io.stackctl.cluster.Feature;
 import io.stackctl.node.store.transport.ElectionRule;
 import io.stackctl.wire.UpgradeContract;
 import java.util.Optional;

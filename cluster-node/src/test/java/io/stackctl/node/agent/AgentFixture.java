@@ -1,6 +1,6 @@
 package io.stackctl.node.agent;
 
-import io.stackctl.cluster.format.Feature;
+import io.stackctl.cluster.Feature;
 import io.stackctl.fixtures.node.FakeRuntime;
 import io.stackctl.node.agent.link.ManagerLink;
 import io.stackctl.node.docker.Owner;

@@ -7,9 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.stackctl.cluster.Desired;
+import io.stackctl.cluster.Feature;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Status;
-import io.stackctl.cluster.format.Feature;
 import io.stackctl.cluster.reason.ListeningPorts;
 import io.stackctl.fixtures.AssignmentBuilder;
 import io.stackctl.fixtures.Await;

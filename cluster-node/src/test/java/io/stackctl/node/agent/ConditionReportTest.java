@@ -3,8 +3,8 @@ package io.stackctl.node.agent;
 import static io.stackctl.node.agent.WorkerFixture.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stackctl.cluster.Feature;
 import io.stackctl.cluster.NodeCondition.Kind;
-import io.stackctl.cluster.format.Feature;
 import io.stackctl.cluster.reason.Advice;
 import io.stackctl.fixtures.Await;
 import io.stackctl.node.store.LogFormat;

@@ -5,8 +5,8 @@ import static io.stackctl.node.agent.WorkerFixture.LIMIT;
 import static io.stackctl.node.agent.WorkerFixture.nodeState;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stackctl.cluster.Feature;
 import io.stackctl.cluster.Phase;
-import io.stackctl.cluster.format.Feature;
 import io.stackctl.fixtures.Await;
 import io.stackctl.fixtures.NodeStateBuilder;
 import io.stackctl.fixtures.node.FakeRuntime.Verb;

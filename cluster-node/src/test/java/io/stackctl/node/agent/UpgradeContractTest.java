@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stackctl.cluster.Change;
+import io.stackctl.cluster.Feature;
 import io.stackctl.cluster.Node;
-import io.stackctl.cluster.format.Feature;
 import io.stackctl.fixtures.Await;
 import io.stackctl.fixtures.NodeBuilder;
 import io.stackctl.fixtures.node.FakeRuntime;

@@ -1,13 +1,13 @@
 package io.stackctl.plan.rules;
 
-import io.stackctl.release.run.RunTemplates;
+import io.stackctl.release.RunTemplates;
 import io.stackctl.spec.EndpointMode;
 import io.stackctl.spec.FileReference;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.PortSpec;
 import io.stackctl.spec.Rollout;
 import io.stackctl.spec.ServiceSpec;
-import io.stackctl.spec.standby.StandbyPolicy;
+import io.stackctl.spec.StandbyPolicy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-/** The labels that carry a Compose project's semantics in its specs. The module does not export this package. */
+/** The labels that carry a Compose project's semantics in its specs. */
 @NullMarked
 package io.stackctl.spec.project;
 

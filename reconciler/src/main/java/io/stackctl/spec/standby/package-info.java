@@ -1,4 +1,4 @@
-/** The settings of {@code x-standby}, as service labels store them. */
+/** What a standby requires of service specs. It is separate from its parent package, on which the specs depend. */
 @NullMarked
 package io.stackctl.spec.standby;
 

@@ -3,7 +3,7 @@ package io.stackctl.wire;
 import io.grpc.ClientInterceptor;
 import io.grpc.Metadata;
 import io.grpc.stub.MetadataUtils;
-import io.stackctl.cluster.format.Feature;
+import io.stackctl.cluster.Feature;
 import java.util.Optional;
 
 /**

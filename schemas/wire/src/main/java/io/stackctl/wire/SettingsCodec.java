@@ -1,9 +1,9 @@
 package io.stackctl.wire;
 
+import io.stackctl.cluster.BackupLines;
 import io.stackctl.cluster.ClusterId;
 import io.stackctl.cluster.ClusterSettings;
 import io.stackctl.cluster.NodeId;
-import io.stackctl.cluster.lineage.BackupLines;
 import io.stackctl.wire.proto.ClusterSettingsMessage;
 import io.stackctl.wire.proto.RemovedNodeMessage;
 

@@ -1,6 +1,6 @@
 package io.stackctl.wire;
 
-import io.stackctl.cluster.standby.StandbyState;
+import io.stackctl.cluster.StandbyState;
 import io.stackctl.wire.proto.StandbyStateMessage;
 import io.stackctl.wire.proto.StoredOldCopyMessage;
 import io.stackctl.wire.proto.StoredStandbyAttemptMessage;

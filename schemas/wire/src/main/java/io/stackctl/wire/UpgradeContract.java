@@ -1,6 +1,6 @@
 package io.stackctl.wire;
 
-/** Explains the refusals of peers below {@link io.stackctl.cluster.format.Feature#MINIMUM_FORMAT}. */
+/** Explains the refusals of peers below {@link io.stackctl.cluster.Feature#MINIMUM_FORMAT}. */
 public final class UpgradeContract {
     /** The oldest release whose daemons and CLIs work with this one. */
     public static final String OLDEST_RELEASE = "1.5.0";

@@ -1,10 +1,10 @@
 package io.stackctl.cli.binds;
 
-import static io.stackctl.convert.hostpath.PathEncoding.DIGEST_DIGITS;
-import static io.stackctl.convert.hostpath.PathEncoding.MAX_LENGTH;
-import static io.stackctl.convert.hostpath.PathEncoding.encoded;
+import static io.stackctl.convert.PathEncoding.DIGEST_DIGITS;
+import static io.stackctl.convert.PathEncoding.MAX_LENGTH;
+import static io.stackctl.convert.PathEncoding.encoded;
 
-import io.stackctl.convert.hostpath.PathEncoding;
+import io.stackctl.convert.PathEncoding;
 import java.util.Optional;
 
 /**

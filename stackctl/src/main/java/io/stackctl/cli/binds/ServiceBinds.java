@@ -3,7 +3,7 @@ package io.stackctl.cli.binds;
 import io.stackctl.cli.binds.BindResolver.Resolved;
 import io.stackctl.compose.model.Located;
 import io.stackctl.compose.model.Mount;
-import io.stackctl.convert.hostpath.HostDirectories;
+import io.stackctl.convert.HostDirectories;
 import io.stackctl.spec.DataDirectory;
 import io.stackctl.spec.Defaults;
 import io.stackctl.spec.FileReference;

@@ -24,7 +24,7 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Stack;
 import io.stackctl.plan.Consent;
 import io.stackctl.plan.RollbackOptions;
-import io.stackctl.release.rollback.RollbackIntent;
+import io.stackctl.release.RollbackIntent;
 import io.stackctl.schedule.Capacity;
 import io.stackctl.wire.LockHolder;
 import io.stackctl.wire.TrustCodec;

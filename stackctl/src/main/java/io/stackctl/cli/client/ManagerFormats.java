@@ -1,7 +1,7 @@
 package io.stackctl.cli.client;
 
+import io.stackctl.cluster.Feature;
 import io.stackctl.cluster.Node;
-import io.stackctl.cluster.format.Feature;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

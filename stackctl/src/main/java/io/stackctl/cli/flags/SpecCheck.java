@@ -2,7 +2,7 @@ package io.stackctl.cli.flags;
 
 import io.stackctl.plan.rules.SpecRules;
 import io.stackctl.spec.ServiceSpec;
-import io.stackctl.spec.limits.SpecLimits;
+import io.stackctl.spec.SpecLimits;
 import java.util.Optional;
 
 /** Rejects combinations of values that no single flag can check. The messages follow Docker's. */

@@ -1,8 +1,8 @@
 package io.stackctl.cli.provision;
 
 import io.stackctl.cli.framework.CommandException;
+import io.stackctl.cluster.Feature;
 import io.stackctl.cluster.Node;
-import io.stackctl.cluster.format.Feature;
 import io.stackctl.wire.UpgradeContract;
 import java.util.List;
 

@@ -19,7 +19,7 @@ import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskId;
 import io.stackctl.cluster.reason.TaskWarning;
 import io.stackctl.plan.PlanStep;
-import io.stackctl.release.rollback.Rollbacks;
+import io.stackctl.release.Rollbacks;
 import io.stackctl.report.Expectation;
 import io.stackctl.report.FailureCause;
 import io.stackctl.report.Fault;

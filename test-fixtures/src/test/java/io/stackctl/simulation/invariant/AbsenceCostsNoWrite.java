@@ -2,7 +2,7 @@ package io.stackctl.simulation.invariant;
 
 import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.NodeId;
-import io.stackctl.cluster.standby.StandbyState;
+import io.stackctl.cluster.StandbyState;
 import io.stackctl.simulation.engine.World;
 import java.time.Duration;
 import java.util.Optional;

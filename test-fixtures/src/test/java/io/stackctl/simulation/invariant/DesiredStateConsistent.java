@@ -1,9 +1,9 @@
 package io.stackctl.simulation.invariant;
 
 import io.stackctl.cluster.Change;
+import io.stackctl.cluster.Feature;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.TaskTable;
-import io.stackctl.cluster.format.Feature;
 import io.stackctl.simulation.engine.World;
 import io.stackctl.view.Comparisons;
 import io.stackctl.view.DesiredNodeState;

@@ -19,7 +19,7 @@ import io.stackctl.plan.Consent;
 import io.stackctl.plan.ObjectKind;
 import io.stackctl.plan.RollbackOptions;
 import io.stackctl.plan.ServiceOperations;
-import io.stackctl.release.rollback.RollbackIntent;
+import io.stackctl.release.RollbackIntent;
 import io.stackctl.simulation.engine.Agent;
 import io.stackctl.simulation.engine.Coverage;
 import io.stackctl.simulation.engine.FaultInjector;

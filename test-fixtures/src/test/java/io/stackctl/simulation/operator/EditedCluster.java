@@ -12,7 +12,7 @@ import io.stackctl.node.control.api.RequestReader;
 import io.stackctl.node.control.loop.Request;
 import io.stackctl.node.control.request.StackRequests;
 import io.stackctl.plan.RollbackOptions;
-import io.stackctl.release.rollback.RollbackIntent;
+import io.stackctl.release.RollbackIntent;
 import io.stackctl.simulation.engine.CachingClient;
 import io.stackctl.simulation.engine.Client;
 import io.stackctl.simulation.engine.Coverage;

@@ -2,8 +2,8 @@ package io.stackctl.simulation.operator;
 
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Feature;
 import io.stackctl.cluster.LocalVolume;
-import io.stackctl.cluster.format.Feature;
 import io.stackctl.plan.Hazard;
 import io.stackctl.simulation.engine.World;
 import io.stackctl.simulation.invariant.Violation;

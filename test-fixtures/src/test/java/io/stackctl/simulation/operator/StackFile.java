@@ -9,7 +9,7 @@ import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.StackSpec;
 import io.stackctl.spec.archive.ArchiveConfigs;
 import io.stackctl.spec.project.ProjectLifecycle;
-import io.stackctl.spec.standby.rules.StandbyLeases;
+import io.stackctl.spec.standby.StandbyLeases;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

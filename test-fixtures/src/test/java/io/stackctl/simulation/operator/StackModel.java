@@ -13,7 +13,7 @@ import io.stackctl.node.control.StatusWriter;
 import io.stackctl.plan.PlanStep;
 import io.stackctl.plan.ServiceOperations.Operation;
 import io.stackctl.plan.StackPlan;
-import io.stackctl.release.run.RunTemplates;
+import io.stackctl.release.RunTemplates;
 import io.stackctl.report.Expectation;
 import io.stackctl.report.Fault;
 import io.stackctl.report.PartialStatus;

@@ -4,7 +4,7 @@ import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.NodeId;
-import io.stackctl.cluster.standby.StandbyState;
+import io.stackctl.cluster.StandbyState;
 import io.stackctl.simulation.engine.Agent;
 import io.stackctl.simulation.engine.World;
 import io.stackctl.simulation.invariant.DataStays;

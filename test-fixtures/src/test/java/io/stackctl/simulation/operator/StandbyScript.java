@@ -1,7 +1,7 @@
 package io.stackctl.simulation.operator;
 
-import io.stackctl.spec.standby.StandbyPolicy;
-import io.stackctl.spec.standby.rules.StandbyConflicts;
+import io.stackctl.spec.StandbyPolicy;
+import io.stackctl.spec.standby.StandbyConflicts;
 import java.util.Collection;
 import java.util.List;
 import java.util.SplittableRandom;

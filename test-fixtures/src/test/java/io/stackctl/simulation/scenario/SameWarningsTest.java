@@ -16,7 +16,7 @@ import io.stackctl.plan.Consent;
 import io.stackctl.plan.Hazard;
 import io.stackctl.plan.RollbackOptions;
 import io.stackctl.plan.StackPlan;
-import io.stackctl.release.rollback.RollbackIntent;
+import io.stackctl.release.RollbackIntent;
 import io.stackctl.simulation.engine.Coverage;
 import io.stackctl.simulation.engine.World;
 import io.stackctl.simulation.operator.Handlers;

@@ -3,9 +3,9 @@ package io.stackctl.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.Change;
+import io.stackctl.cluster.Feature;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.StoredImage;
-import io.stackctl.cluster.format.Feature;
 import io.stackctl.plan.ImageCatalog;
 import io.stackctl.simulation.engine.World;
 import io.stackctl.simulation.invariant.DesiredStateConsistent;

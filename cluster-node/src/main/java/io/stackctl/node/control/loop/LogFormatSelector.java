@@ -2,8 +2,8 @@ package io.stackctl.node.control.loop;
 
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Feature;
 import io.stackctl.cluster.Node;
-import io.stackctl.cluster.format.Feature;
 import java.util.List;
 import java.util.Optional;
 

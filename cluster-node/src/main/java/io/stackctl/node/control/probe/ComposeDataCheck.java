@@ -1,9 +1,9 @@
 package io.stackctl.node.control.probe;
 
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Feature;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
-import io.stackctl.cluster.format.Feature;
 import io.stackctl.plan.Hazard;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.ServiceSpec;

@@ -24,7 +24,7 @@ import io.stackctl.plan.StackPlan;
 import io.stackctl.plan.StackPlanner;
 import io.stackctl.plan.StackRemoval;
 import io.stackctl.plan.StackRollback;
-import io.stackctl.release.rollback.RollbackIntent;
+import io.stackctl.release.RollbackIntent;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.StackSpec;
 import java.time.Instant;

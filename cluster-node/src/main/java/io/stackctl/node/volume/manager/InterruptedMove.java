@@ -6,7 +6,7 @@ import io.stackctl.cluster.Limits;
 import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
-import io.stackctl.cluster.standby.StandbyState;
+import io.stackctl.cluster.StandbyState;
 import io.stackctl.node.control.loop.Publisher;
 import io.stackctl.standby.StandbyText;
 import io.stackctl.volume.VolumeReasons;

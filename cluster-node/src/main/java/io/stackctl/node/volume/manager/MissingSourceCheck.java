@@ -4,7 +4,7 @@ import io.grpc.StatusException;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.NodeId;
-import io.stackctl.cluster.standby.StandbyState;
+import io.stackctl.cluster.StandbyState;
 import io.stackctl.standby.StandbyTargets;
 import io.stackctl.storage.SurvivingStandby;
 import io.stackctl.wire.proto.VolumeQuery;

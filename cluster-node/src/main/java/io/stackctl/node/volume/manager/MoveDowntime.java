@@ -2,8 +2,8 @@ package io.stackctl.node.volume.manager;
 
 import io.grpc.StatusException;
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Feature;
 import io.stackctl.cluster.NodeId;
-import io.stackctl.cluster.format.Feature;
 import io.stackctl.node.control.loop.RequestError;
 import io.stackctl.node.control.rpc.Replies;
 import io.stackctl.plan.Consent;

@@ -3,7 +3,7 @@ package io.stackctl.node.volume.manager;
 import io.grpc.StatusException;
 import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.NodeId;
-import io.stackctl.cluster.standby.StandbyState;
+import io.stackctl.cluster.StandbyState;
 import io.stackctl.node.control.loop.ControlLoop;
 import io.stackctl.node.control.loop.Publisher;
 import io.stackctl.standby.StandbyOperations;

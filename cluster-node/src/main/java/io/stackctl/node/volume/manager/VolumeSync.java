@@ -4,7 +4,7 @@ import io.grpc.StatusException;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.NodeId;
-import io.stackctl.cluster.standby.StandbyState;
+import io.stackctl.cluster.StandbyState;
 import io.stackctl.wire.proto.ExecInput;
 import io.stackctl.wire.proto.SyncCommand;
 import io.stackctl.wire.proto.SyncReceive;

@@ -7,7 +7,7 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
-import io.stackctl.cluster.standby.StandbyState;
+import io.stackctl.cluster.StandbyState;
 import io.stackctl.fixtures.LargeCluster;
 import io.stackctl.node.limits.NodeLimits;
 import io.stackctl.node.probe.ProbeResult;

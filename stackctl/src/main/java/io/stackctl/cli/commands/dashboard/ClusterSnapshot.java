@@ -10,7 +10,7 @@ import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.SyncLag;
 import io.stackctl.inspect.Fields;
 import io.stackctl.problem.Problem;
-import io.stackctl.release.history.AcceptedRevisions;
+import io.stackctl.release.AcceptedRevisions;
 import io.stackctl.report.ServiceState;
 import io.stackctl.template.Json;
 import io.stackctl.template.Value;

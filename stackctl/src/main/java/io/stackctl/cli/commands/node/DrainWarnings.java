@@ -7,8 +7,8 @@ import io.stackctl.rollout.DrainedServers;
 import io.stackctl.rollout.Evictions;
 import io.stackctl.spec.Restart;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.StandbyPolicy;
 import io.stackctl.spec.project.ProjectLifecycle;
-import io.stackctl.spec.standby.StandbyPolicy;
 import java.util.ArrayList;
 import java.util.List;
 

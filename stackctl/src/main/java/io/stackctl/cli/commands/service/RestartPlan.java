@@ -7,7 +7,7 @@ import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
-import io.stackctl.release.run.RunTemplates;
+import io.stackctl.release.RunTemplates;
 import io.stackctl.report.ServiceState;
 import io.stackctl.spec.RunOnce;
 import io.stackctl.spec.project.ProjectLifecycle;

@@ -11,7 +11,7 @@ import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Task;
 import io.stackctl.plan.ServiceOperations;
-import io.stackctl.release.run.RunTemplates;
+import io.stackctl.release.RunTemplates;
 import io.stackctl.report.ServiceState;
 import io.stackctl.rollout.IgnoredFailures;
 import io.stackctl.spec.Restart;

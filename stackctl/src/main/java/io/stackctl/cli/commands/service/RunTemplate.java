@@ -19,7 +19,7 @@ import io.stackctl.cli.wait.DeployWait;
 import io.stackctl.cli.wait.WaitTimeout;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
-import io.stackctl.release.run.RunTemplates;
+import io.stackctl.release.RunTemplates;
 import io.stackctl.report.ServiceState;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.ServiceSpec;

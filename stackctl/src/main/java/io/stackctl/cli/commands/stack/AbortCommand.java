@@ -12,7 +12,7 @@ import io.stackctl.cli.wait.WaitOptions;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.plan.RollbackOptions;
-import io.stackctl.release.rollback.RollbackIntent;
+import io.stackctl.release.RollbackIntent;
 import io.stackctl.wire.LockHolder;
 import java.util.List;
 import java.util.concurrent.Callable;

@@ -5,7 +5,7 @@ import io.stackctl.cli.client.ManagerFormats;
 import io.stackctl.cli.client.Requests;
 import io.stackctl.cli.client.Responses.DeployResult;
 import io.stackctl.cli.client.connection.ClusterException;
-import io.stackctl.cluster.format.Feature;
+import io.stackctl.cluster.Feature;
 import io.stackctl.plan.Consent;
 import io.stackctl.plan.DeployOptions;
 import io.stackctl.plan.Hazard;

@@ -16,7 +16,7 @@ import io.stackctl.cluster.reason.RevisionOrigin;
 import io.stackctl.problem.Problem;
 import io.stackctl.problem.ProblemKind;
 import io.stackctl.problem.Remedy;
-import io.stackctl.release.rollback.Rollbacks;
+import io.stackctl.release.Rollbacks;
 import io.stackctl.report.FailureCause;
 import io.stackctl.report.FailureCauses;
 import io.stackctl.report.HeldUpdates;

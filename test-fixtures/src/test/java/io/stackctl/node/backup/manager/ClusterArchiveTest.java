@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Feature;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.StoredImage;
-import io.stackctl.cluster.format.Feature;
 import io.stackctl.node.agent.ProcessCluster;
 import io.stackctl.node.backup.restic.Restic;
 import io.stackctl.node.backup.restic.TestRepository;

@@ -16,7 +16,7 @@ import io.stackctl.cluster.reason.TaskError;
 import io.stackctl.node.control.request.StackRequests;
 import io.stackctl.node.control.rpc.Replies;
 import io.stackctl.plan.RollbackOptions;
-import io.stackctl.release.rollback.RollbackIntent;
+import io.stackctl.release.RollbackIntent;
 import io.stackctl.simulation.engine.Images;
 import io.stackctl.simulation.engine.World;
 import io.stackctl.simulation.operator.Handlers;

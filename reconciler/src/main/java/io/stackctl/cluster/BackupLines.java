@@ -1,4 +1,4 @@
-package io.stackctl.cluster.lineage;
+package io.stackctl.cluster;
 
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

@@ -1,4 +1,4 @@
-package io.stackctl.convert.hostpath;
+package io.stackctl.convert;
 
 import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.DataDirectory;

@@ -1,4 +1,4 @@
-package io.stackctl.convert.hostpath;
+package io.stackctl.convert;
 
 import io.stackctl.text.Sha256;
 import java.nio.charset.StandardCharsets;

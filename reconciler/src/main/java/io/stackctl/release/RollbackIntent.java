@@ -1,4 +1,4 @@
-package io.stackctl.release.rollback;
+package io.stackctl.release;
 
 /** What the operator asks a rollback to do. */
 public sealed interface RollbackIntent {

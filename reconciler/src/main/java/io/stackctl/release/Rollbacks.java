@@ -1,4 +1,4 @@
-package io.stackctl.release.rollback;
+package io.stackctl.release;
 
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Progress;
@@ -7,8 +7,6 @@ import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.reason.RevisionOrigin;
-import io.stackctl.release.Release;
-import io.stackctl.release.history.AcceptedRevisions;
 import io.stackctl.spec.ServiceSpec;
 import java.util.List;
 import java.util.Optional;

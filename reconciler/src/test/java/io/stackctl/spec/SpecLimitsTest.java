@@ -1,10 +1,7 @@
-package io.stackctl.spec.limits;
+package io.stackctl.spec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stackctl.spec.Mode;
-import io.stackctl.spec.NewService;
-import io.stackctl.spec.ServiceSpec;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 

@@ -1,4 +1,4 @@
-package io.stackctl.spec.standby.rules;
+package io.stackctl.spec.standby;
 
 import io.stackctl.spec.DataDirectory;
 import io.stackctl.spec.Mode;
@@ -6,8 +6,8 @@ import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.Rollout;
 import io.stackctl.spec.RunOnce;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.StandbyPolicy;
 import io.stackctl.spec.project.Colocation;
-import io.stackctl.spec.standby.StandbyPolicy;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

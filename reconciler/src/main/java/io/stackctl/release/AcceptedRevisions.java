@@ -1,4 +1,4 @@
-package io.stackctl.release.history;
+package io.stackctl.release;
 
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;

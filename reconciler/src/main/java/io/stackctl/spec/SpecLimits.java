@@ -1,8 +1,5 @@
-package io.stackctl.spec.limits;
+package io.stackctl.spec;
 
-import io.stackctl.spec.Mode;
-import io.stackctl.spec.ServiceSpec;
-import io.stackctl.spec.StackSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package io.stackctl.cluster.format;
+package io.stackctl.cluster;
 
 /** The features that need a newer manager, agent or client, each with the log format that added it. A feature is deleted, with its checks, once {@link #MINIMUM_FORMAT} has it. */
 public enum Feature {

@@ -1,4 +1,4 @@
-package io.stackctl.release.rollback;
+package io.stackctl.release;
 
 import io.stackctl.spec.FileReference;
 import io.stackctl.spec.ServiceSpec;

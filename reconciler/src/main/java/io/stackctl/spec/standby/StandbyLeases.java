@@ -1,13 +1,13 @@
-package io.stackctl.spec.standby.rules;
+package io.stackctl.spec.standby;
 
 import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.Lease;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.StackSpec;
+import io.stackctl.spec.StandbyPolicy;
 import io.stackctl.spec.TaskTimings;
 import io.stackctl.spec.project.Colocation;
-import io.stackctl.spec.standby.StandbyPolicy;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

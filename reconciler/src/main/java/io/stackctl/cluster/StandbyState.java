@@ -1,4 +1,4 @@
-package io.stackctl.cluster.standby;
+package io.stackctl.cluster;
 
 import java.time.Instant;
 import java.util.List;

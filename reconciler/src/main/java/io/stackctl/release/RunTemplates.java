@@ -1,4 +1,4 @@
-package io.stackctl.release.run;
+package io.stackctl.release;
 
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Stack;

@@ -1,4 +1,4 @@
-package io.stackctl.spec.standby;
+package io.stackctl.spec;
 
 import java.time.Duration;
 import java.util.Collections;

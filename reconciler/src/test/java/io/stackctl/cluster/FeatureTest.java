@@ -1,4 +1,4 @@
-package io.stackctl.cluster.format;
+package io.stackctl.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
