@@ -59,16 +59,28 @@ final class DeployExport {
 
     private void rollout(String key, Rollout rollout) {
         // An omitted rollback order would be read as the update order.
-        if (rollout.equals(Defaults.ROLLOUT) && rollout.order() == spec.update().order()) {
+        boolean sameOrder = rollout.order() == spec.update().order()
+                && rollout.orderUnset() == spec.update().orderUnset();
+        if (rollout.withSwarmDefaults().equals(Defaults.ROLLOUT) && sameOrder && !statesSwarmDefault(key, rollout)) {
             return;
         }
         var section = body.putObject(key);
         section.put("parallelism", rollout.parallelism());
         section.put("delay", GoDurations.print(rollout.delay()));
-        section.put("failure_action", displayName(rollout.onFailure()));
+        if (!rollout.onFailureUnset()) {
+            section.put("failure_action", displayName(rollout.onFailure()));
+        }
         section.put("monitor", GoDurations.print(rollout.monitor()));
         section.put("max_failure_ratio", BigDecimal.valueOf(rollout.maxFailureRatio()));
-        section.put("order", displayName(rollout.order()));
+        if (!rollout.orderUnset()) {
+            section.put("order", displayName(rollout.order()));
+        }
+    }
+
+    /** Whether the file is known to set a value that omitting the section would lose. Older clients record nothing as unset. */
+    private boolean statesSwarmDefault(String key, Rollout rollout) {
+        return !spec.equals(spec.withSwarmDefaults())
+                && (!rollout.onFailureUnset() || (key.equals("update_config") && !rollout.orderUnset()));
     }
 
     private void device(DeviceRequest request) {

@@ -16,29 +16,22 @@ import java.util.List;
 final class RolloutConverter {
     private RolloutConverter() {}
 
-    static Rollout update(Deploy deploy) {
-        return deploy.update()
-                .map(declared -> rollout(declared, Defaults.ROLLOUT))
-                .orElse(Defaults.ROLLOUT);
+    static Rollout update(Deploy deploy, ComposeDialect dialect) {
+        Rollout defaults = defaults(dialect);
+        return deploy.update().map(declared -> rollout(declared, defaults)).orElse(defaults);
     }
 
     /** Unlike in Docker, the order defaults to that of updates, so that a rollback is as available as an update. */
     static Rollout rollback(Deploy deploy, ComposeDialect dialect) {
-        Rollout defaults = dialect == ComposeDialect.DOCKER_STACK
-                ? Defaults.ROLLOUT
-                : defaultsWith(update(deploy).order());
+        Rollout update = update(deploy, dialect);
+        Rollout defaults = dialect == ComposeDialect.DOCKER_STACK || update.orderUnset()
+                ? defaults(dialect)
+                : defaults(dialect).withOrder(update.order());
         return deploy.rollback().map(declared -> rollout(declared, defaults)).orElse(defaults);
     }
 
-    private static Rollout defaultsWith(Rollout.Order order) {
-        Rollout defaults = Defaults.ROLLOUT;
-        return new Rollout(
-                defaults.parallelism(),
-                defaults.delay(),
-                defaults.monitor(),
-                defaults.maxFailureRatio(),
-                defaults.onFailure(),
-                order);
+    private static Rollout defaults(ComposeDialect dialect) {
+        return dialect == ComposeDialect.DOCKER_STACK ? Defaults.ROLLOUT : Defaults.ROLLOUT.withUnset(true, true);
     }
 
     private static Rollout rollout(Deploy.Rollout declared, Rollout defaults) {
@@ -54,7 +47,15 @@ final class RolloutConverter {
                         .orElse(defaults.maxFailureRatio()),
                 EnumKeywords.constant(
                         List.of(Rollout.OnFailure.values()), declared.failureAction(), defaults.onFailure()),
-                EnumKeywords.constant(List.of(Rollout.Order.values()), declared.order(), defaults.order()));
+                EnumKeywords.constant(List.of(Rollout.Order.values()), declared.order(), defaults.order()),
+                defaults.onFailureUnset()
+                        && declared.failureAction()
+                                .filter(action -> !action.value().isEmpty())
+                                .isEmpty(),
+                defaults.orderUnset()
+                        && declared.order()
+                                .filter(order -> !order.value().isEmpty())
+                                .isEmpty());
     }
 
     /** Uses {@code deploy.restart_policy}, then the legacy {@code restart}, then the default. */

@@ -69,7 +69,7 @@ final class ServiceConverter {
                         service,
                         dialect != ComposeDialect.DOCKER_STACK
                                 && service.schedule().isPresent()),
-                RolloutConverter.update(deploy),
+                RolloutConverter.update(deploy, dialect),
                 RolloutConverter.rollback(deploy, dialect),
                 placement(deploy.placement(), service.access()),
                 networks.attachments(service),

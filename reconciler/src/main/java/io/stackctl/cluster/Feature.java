@@ -15,7 +15,9 @@ public enum Feature {
     /** The hold on a task is stored apart from its ports, so the ports of any starting task can be stored. */
     TASK_HOLDS(14),
     /** A stack records how many revisions it keeps. */
-    HISTORY_LIMIT(14);
+    HISTORY_LIMIT(14),
+    /** A spec records that its file left the order or the failure action to the cluster. */
+    UNSET_ROLLOUT_SETTINGS(14);
 
     /** The format of 1.5.0, the oldest release whose daemons and CLIs work with this one. Data of every earlier format still opens. */
     public static final int MINIMUM_FORMAT = 13;

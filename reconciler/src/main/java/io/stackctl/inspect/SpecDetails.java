@@ -143,11 +143,11 @@ public final class SpecDetails {
             .optionalObject(
                     "UpdateConfig",
                     ROLLOUT,
-                    view -> view.unlessDefault(view.spec().update(), Defaults.ROLLOUT))
+                    view -> view.unlessDefault(view.spec().update().withSwarmDefaults(), Defaults.ROLLOUT))
             .optionalObject(
                     "RollbackConfig",
                     ROLLOUT,
-                    view -> view.unlessDefault(view.spec().rollback(), Defaults.ROLLOUT))
+                    view -> view.unlessDefault(view.spec().rollback().withSwarmDefaults(), Defaults.ROLLOUT))
             .templateOnlyFields(EMPTY.several("Networks", ATTACHMENT.shape()));
 
     /** All fields that a service spec can have. */

@@ -59,11 +59,8 @@ final class RemedyTrials {
             List<ServiceVersion> down,
             Consumer<ClusterState> observer) {
         var trials = new RemedyTrials(before, plan, after, down, observer);
-        trials.attempt(
-                Remedy.START_FIRST,
-                trials::mayOverlap,
-                update -> with(update, update.parallelism(), Rollout.Order.START_FIRST));
-        trials.attempt(Remedy.LOWER_PARALLELISM, trials::hasSeveralReplicas, update -> with(update, 1, update.order()));
+        trials.attempt(Remedy.START_FIRST, trials::mayOverlap, update -> update.withOrder(Rollout.Order.START_FIRST));
+        trials.attempt(Remedy.LOWER_PARALLELISM, trials::hasSeveralReplicas, update -> update.withParallelism(1));
         return trials.remedies;
     }
 
@@ -117,10 +114,5 @@ final class RemedyTrials {
 
     private Service next(ServiceVersion old) {
         return after.services().get(old.id()).orElseThrow();
-    }
-
-    private static Rollout with(Rollout update, int parallelism, Rollout.Order order) {
-        return new Rollout(
-                parallelism, update.delay(), update.monitor(), update.maxFailureRatio(), update.onFailure(), order);
     }
 }

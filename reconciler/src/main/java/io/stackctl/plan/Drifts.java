@@ -37,7 +37,7 @@ final class Drifts {
         if (spec.isPresent() && !live.version().equals(deployed.version())) {
             var running = draft.state().spec(live);
             // A restart only raises this counter, which no deploy reverts.
-            SpecDiff.between(spec.get().withForceUpdate(running.forceUpdate()), running)
+            SpecDiff.between(spec.get().withForceUpdate(running.forceUpdate()), running.withUnsetOf(spec.get()))
                     .fields()
                     .forEach(field -> found.add(new Drift(name, Optional.of(field))));
         }

@@ -18,6 +18,8 @@ import java.util.stream.Collectors;
 
 /** The fields of a service under the names that compose files give them. */
 final class ServiceFields {
+    private static final String UNSET = "(unset)";
+
     private ServiceFields() {}
 
     static Fields of(ServiceSpec spec) {
@@ -100,8 +102,10 @@ final class ServiceFields {
                 .addInPlace(path + ".delay", Fields.duration(rollout.delay()))
                 .addInPlace(path + ".monitor", Fields.duration(rollout.monitor()))
                 .addInPlace(path + ".max_failure_ratio", Double.toString(rollout.maxFailureRatio()))
-                .addInPlace(path + ".failure_action", lower(rollout.onFailure()))
-                .addInPlace(path + ".order", lower(rollout.order()).replace('_', '-'));
+                .addInPlace(path + ".failure_action", rollout.onFailureUnset() ? UNSET : lower(rollout.onFailure()))
+                .addInPlace(
+                        path + ".order",
+                        rollout.orderUnset() ? UNSET : lower(rollout.order()).replace('_', '-'));
     }
 
     private static void placement(Fields fields, Placement placement) {

@@ -98,7 +98,9 @@ final class ServicePlanner {
         boolean respelled = draft.isStackPlan()
                 && !Images.equalIgnoringPlatforms(running, wanted)
                 && Images.equalIgnoringPlatforms(
-                        ProjectLabels.comparableWith(wanted, running).normalized(),
+                        ProjectLabels.comparableWith(wanted, running)
+                                .withUnsetOf(wanted)
+                                .normalized(),
                         ProjectLabels.comparableWith(running, wanted).normalized());
         return respelled ? running : wanted;
     }

@@ -74,8 +74,10 @@ public final class ServicePlans {
         }
         var draft = draft(state, spec, live.stack(), allowPending, context);
         var references = references(draft);
-        var wanted = IngressNetwork.attachIfNeeded(draft, references.resolved(spec));
         var running = state.spec(live);
+        var edited = IngressNetwork.attachIfNeeded(draft, references.resolved(spec));
+        // Only a compose file asks for the cluster's defaults, so this rollout keeps swarm's.
+        var wanted = edited.keepsTasksOf(running) ? edited : edited.withSwarmDefaults();
         var edit = ManualEdit.update(state, live, wanted, "update");
         edit.refusal().ifPresent(draft.refusals::add);
         new ServicePlanner(draft, references).compare(live, running, Images.withKnownPlatforms(wanted, running));

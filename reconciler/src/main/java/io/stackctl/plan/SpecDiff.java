@@ -26,6 +26,12 @@ public record SpecDiff(List<FieldChange> fields) {
      * ServiceSpec#keepsTasksOf} is false.
      */
     public static SpecDiff between(ServiceSpec before, ServiceSpec after) {
+        SpecDiff values = betweenValues(before.withSwarmDefaults(), after.withSwarmDefaults());
+        // Spelling out one of swarm's defaults is listed only if nothing else explains the change.
+        return values.fields.isEmpty() ? betweenValues(before.withUnsetOf(after), after) : values;
+    }
+
+    private static SpecDiff betweenValues(ServiceSpec before, ServiceSpec after) {
         var oldFields = ServiceFields.of(before).all();
         var newFields = ServiceFields.of(after).all();
         var normalized = between(comparableFields(before, after), comparableFields(after, before));

@@ -180,8 +180,9 @@ public final class Rollbacks {
                 .get(key)
                 .filter(other -> !other.withForceUpdate(running.forceUpdate())
                         .withMode(running.mode())
+                        .withSwarmDefaults()
                         .normalized()
-                        .equals(running.normalized()))
+                        .equals(running.withSwarmDefaults().normalized()))
                 .isPresent();
     }
 

@@ -10,6 +10,7 @@ public final class Scaling {
     public static boolean only(ServiceSpec before, ServiceSpec after) {
         var placement = after.placement().withImagePlatforms(before.placement().imagePlatforms());
         return before.mode().getClass().equals(after.mode().getClass())
-                && before.equals(after.withMode(before.mode()).withPlacement(placement));
+                && before.withUnsetOf(after)
+                        .equals(after.withMode(before.mode()).withPlacement(placement));
     }
 }

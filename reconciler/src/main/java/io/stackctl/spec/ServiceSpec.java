@@ -164,6 +164,25 @@ public record ServiceSpec(
         return ServiceSpecCopy.of(this).rollback(other).build();
     }
 
+    /** Returns a copy whose unset rollout settings keep swarm's defaults. */
+    public ServiceSpec withSwarmDefaults() {
+        return withRollouts(update.withSwarmDefaults(), rollback.withSwarmDefaults());
+    }
+
+    /**
+     * Returns this spec as it is compared with a newer one. Older clients store swarm's defaults for what a file leaves
+     * unset, so leaving such a value unset is no change by itself.
+     */
+    public ServiceSpec withUnsetOf(ServiceSpec newer) {
+        return withRollouts(update.withUnsetOf(newer.update), rollback.withUnsetOf(newer.rollback));
+    }
+
+    private ServiceSpec withRollouts(Rollout forward, Rollout back) {
+        return forward.equals(update) && back.equals(rollback)
+                ? this
+                : ServiceSpecCopy.of(this).update(forward).rollback(back).build();
+    }
+
     public ServiceSpec withContainer(ContainerSpec other) {
         return ServiceSpecCopy.of(this).container(other).build();
     }

@@ -42,6 +42,15 @@ class SpecFieldsCoverageTest {
                         .isTrue();
                 continue;
             }
+            if (variant.path().endsWith("Unset")) {
+                // Leaving swarm's default unset is no change by itself, but spelling it out is one in place.
+                assertThat(diff.fields()).as(variant.path()).isEmpty();
+                assertThat(SpecDiff.between(other, base).fields())
+                        .as(variant.path())
+                        .hasSize(1)
+                        .noneMatch(FieldChange::replacesTasks);
+                continue;
+            }
             boolean replaces = diff.fields().stream().anyMatch(FieldChange::replacesTasks);
             // The diff can fall back to a general name, but every component must have a field of its own.
             boolean described =

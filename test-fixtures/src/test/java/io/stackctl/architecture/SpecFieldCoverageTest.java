@@ -79,8 +79,14 @@ class SpecFieldCoverageTest {
                 // These belong to a part that is reported as a whole.
                 .filteredOn(
                         component -> !component.matches("(Dependencies|Device|DeviceRequest|Hook|Lease|Schedule)\\..*"))
-                // The servers are read through Naming.validServers. Only the planner sets the repairs.
-                .containsExactly("Naming.servers", "ServiceSpec.repairs", "ServiceSpec.submitted");
+                // The servers are read through Naming.validServers. Only the planner sets the repairs. Docker's JSON
+                // has swarm's default for an unset setting.
+                .containsExactly(
+                        "Naming.servers",
+                        "Rollout.onFailureUnset",
+                        "Rollout.orderUnset",
+                        "ServiceSpec.repairs",
+                        "ServiceSpec.submitted");
     }
 
     @Test

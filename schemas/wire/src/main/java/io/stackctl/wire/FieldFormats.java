@@ -4,6 +4,7 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.stackctl.wire.proto.FieldFormatOptions;
+import io.stackctl.wire.proto.RolloutMessage;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -75,6 +76,11 @@ public final class FieldFormats {
     /** Removes only the newer fields that refine a sentence. Removing any other field would lose data. */
     public static <M extends Message> M withoutNewerRefinements(M message, int format) {
         return strip(message, format, field -> field.getOptions().getExtension(FieldFormatOptions.refinesText));
+    }
+
+    /** Removes only the newer marks of unset rollout settings, which then keep swarm's defaults. */
+    public static <M extends Message> M withoutNewerRolloutDefaults(M message, int format) {
+        return strip(message, format, field -> field.getContainingType().equals(RolloutMessage.getDescriptor()));
     }
 
     @SuppressWarnings("unchecked") // A message's builder builds a message of the same type.

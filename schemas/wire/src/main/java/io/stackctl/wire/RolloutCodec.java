@@ -44,6 +44,8 @@ final class RolloutCodec {
                 .setMaxFailureRatio(rollout.maxFailureRatio())
                 .setOnFailure(ON_FAILURE.toMessage(rollout.onFailure()))
                 .setOrder(ORDER.toMessage(rollout.order()))
+                .setOnFailureUnset(rollout.onFailureUnset())
+                .setOrderUnset(rollout.orderUnset())
                 .build();
     }
 
@@ -54,6 +56,8 @@ final class RolloutCodec {
                 Scalars.fromMessage(message.getMonitor()),
                 message.getMaxFailureRatio(),
                 ON_FAILURE.fromMessage(message.getOnFailure()),
-                ORDER.fromMessage(message.getOrder()));
+                ORDER.fromMessage(message.getOrder()),
+                message.getOnFailureUnset(),
+                message.getOrderUnset());
     }
 }

@@ -63,10 +63,15 @@ final class OlderClusterGuard implements ClientInterceptor {
                                             + ", the oldest release that this CLI can change. Nothing was changed. Use the cluster's own version of the CLI, or upgrade the cluster; see docs/upgrading.md")
                             .asRuntimeException();
                 }
-                if (request instanceof Message message) {
-                    check(message, oldest.get());
-                }
-                super.sendMessage(request);
+                super.sendMessage(request instanceof Message message ? checked(message) : request);
+            }
+
+            // Nobody asked for the newer defaults, so they wait for the upgrade instead of failing the request.
+            @SuppressWarnings("unchecked") // Removing fields keeps the type.
+            private Q checked(Message request) {
+                Message sent = FieldFormats.withoutNewerRolloutDefaults(request, ManagerFormats.of(oldest.get()));
+                check(sent, oldest.get());
+                return (Q) sent;
             }
         };
     }

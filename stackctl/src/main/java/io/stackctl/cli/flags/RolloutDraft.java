@@ -11,6 +11,8 @@ final class RolloutDraft {
     double maxFailureRatio;
     Rollout.OnFailure onFailure;
     Rollout.Order order;
+    boolean onFailureUnset;
+    boolean orderUnset;
 
     RolloutDraft(Rollout rollout) {
         parallelism = rollout.parallelism();
@@ -19,9 +21,21 @@ final class RolloutDraft {
         maxFailureRatio = rollout.maxFailureRatio();
         onFailure = rollout.onFailure();
         order = rollout.order();
+        onFailureUnset = rollout.onFailureUnset();
+        orderUnset = rollout.orderUnset();
+    }
+
+    void setOnFailure(Rollout.OnFailure action) {
+        onFailure = action;
+        onFailureUnset = false;
+    }
+
+    void setOrder(Rollout.Order chosen) {
+        order = chosen;
+        orderUnset = false;
     }
 
     Rollout rollout() {
-        return new Rollout(parallelism, delay, monitor, maxFailureRatio, onFailure, order);
+        return new Rollout(parallelism, delay, monitor, maxFailureRatio, onFailure, order, onFailureUnset, orderUnset);
     }
 }

@@ -39,7 +39,7 @@ final class RolloutFlags {
                         "Action if " + operation + " fails: "
                                 + (prefix.equals("rollback") ? "pause or continue" : "pause, continue or rollback")
                                 + " (default: pause)",
-                        (draft, value) -> rollout.apply(draft).onFailure = action(prefix, value)),
+                        (draft, value) -> rollout.apply(draft).setOnFailure(action(prefix, value))),
                 single(
                         flagPrefix + "max-failure-ratio",
                         "RATIO",
@@ -51,7 +51,7 @@ final class RolloutFlags {
                         "Order of task replacement during " + operation
                                 + ": start-first or stop-first (default: stop-first)",
                         (draft, value) ->
-                                rollout.apply(draft).order = Values.keyword(value, List.of(Rollout.Order.values()))));
+                                rollout.apply(draft).setOrder(Values.keyword(value, List.of(Rollout.Order.values())))));
     }
 
     private static Rollout.OnFailure action(String prefix, String value) throws FlagException {

@@ -81,7 +81,8 @@ public final class SettingsApplyAtOnce implements Invariant {
     /** The retry of a failed replacement keeps the order with which the replacement began. */
     private boolean hasOrder(Task next, Rollout.Order order) {
         return history.alwaysSince(
-                replacingSince.getOrDefault(next.slot(), next.createdAt()), policy -> policy.order() == order);
+                replacingSince.getOrDefault(next.slot(), next.createdAt()),
+                policy -> policy.order() == order && !policy.orderUnset());
     }
 
     /** Whether a task holds nothing that its replacement may need. */

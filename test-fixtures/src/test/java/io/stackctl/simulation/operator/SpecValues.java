@@ -147,6 +147,7 @@ final class SpecValues {
         add("{update,rollback}.monitor", seconds(2, 5));
         add("{update,rollback}.maxFailureRatio", List.of(0.0, 0.5));
         add("{update,rollback}.order", List.of(Rollout.Order.values()));
+        addFlags("{update,rollback}.{orderUnset,onFailureUnset}");
         add("update.onFailure", List.of(Rollout.OnFailure.values()));
         add("rollback.onFailure", List.of(Rollout.OnFailure.PAUSE, Rollout.OnFailure.CONTINUE));
         add("timings.drain", seconds(0, 1, 4));

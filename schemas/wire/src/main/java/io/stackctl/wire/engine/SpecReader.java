@@ -61,8 +61,8 @@ public final class SpecReader {
                 mode(spec.object("Mode")),
                 resources(task.object("Resources")),
                 restart(task.object("RestartPolicy")),
-                rollout(spec, "UpdateConfig"),
-                rollout(spec, "RollbackConfig"),
+                rollout(spec, "UpdateConfig", previous.update()),
+                rollout(spec, "RollbackConfig", previous.rollback()),
                 placement(task.object("Placement")),
                 networks(spec, task),
                 ports(endpoint.objects("Ports"), mode),
@@ -145,6 +145,13 @@ public final class SpecReader {
                 policy.duration("Window").orElse(Duration.ZERO));
     }
 
+    /** Settings stay unset if the client omits them, or only writes back what it read, as it does to scale a service. */
+    private static Rollout rollout(RequestObject spec, String name, Rollout previous) throws SpecException {
+        Rollout read = rollout(spec, name);
+        boolean writtenBack = read.equals(previous.withSwarmDefaults()) && !read.equals(Defaults.ROLLOUT);
+        return writtenBack || !spec.has(name) ? read.withUnsetOf(previous) : read;
+    }
+
     private static Rollout rollout(RequestObject spec, String name) throws SpecException {
         if (!spec.has(name)) {
             return Defaults.ROLLOUT;
@@ -164,7 +171,9 @@ public final class SpecReader {
                         rollout.text("FailureAction"),
                         Defaults.ROLLOUT.onFailure(),
                         "FailureAction"),
-                EnumValues.parse(Rollout.Order.class, rollout.text("Order"), Defaults.ROLLOUT.order(), "Order"));
+                EnumValues.parse(Rollout.Order.class, rollout.text("Order"), Defaults.ROLLOUT.order(), "Order"),
+                false,
+                false);
     }
 
     private static SpecException invalidConstraint(String text, String reason) {
