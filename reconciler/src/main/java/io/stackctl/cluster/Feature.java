@@ -14,6 +14,8 @@ public enum Feature {
     DELETE_VOLUMES_PERMISSION(14),
     /** The hold on a task is stored apart from its ports, so the ports of any starting task can be stored. */
     TASK_HOLDS(14),
+    /** A task records the ports of its predecessor, so that its agent can check its health as soon as they open. */
+    PREDECESSOR_PORTS(14),
     /** A stack records how many revisions it keeps. */
     HISTORY_LIMIT(14),
     /** A spec records that its file left the order or the failure action to the cluster. */

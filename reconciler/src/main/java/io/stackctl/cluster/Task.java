@@ -21,6 +21,7 @@ import java.util.Optional;
  *     have applied it; {@link Revision#ZERO} if no other node is affected
  * @param moving whether a rebalance has marked it for replacement by a task on a node with fewer tasks
  * @param waitReason why the managers do not schedule or start the task
+ * @param predecessorPorts the TCP ports that the previous task of its slot served when this one was told to start
  */
 public record Task(
         TaskKey key,
@@ -38,7 +39,8 @@ public record Task(
         List<TaskAddress> addresses,
         Revision placed,
         boolean moving,
-        Optional<WaitReason> waitReason) {
+        Optional<WaitReason> waitReason,
+        List<Integer> predecessorPorts) {
     /** The prefix of {@link #waiting} when the task cannot start because of a node-local volume. */
     public static final String VOLUME_WAIT = "waiting for its data: ";
 
@@ -47,6 +49,7 @@ public record Task(
 
     public Task {
         addresses = List.copyOf(addresses);
+        predecessorPorts = List.copyOf(predecessorPorts);
     }
 
     /** Creates a task whose placement affects no other node. */
@@ -81,7 +84,8 @@ public record Task(
                 addresses,
                 Revision.ZERO,
                 false,
-                waiting);
+                waiting,
+                List.of());
     }
 
     public TaskId id() {
@@ -248,6 +252,10 @@ public record Task(
     /** Returns a copy that may start only after the given predecessor has ended. */
     public Task following(TaskId predecessor) {
         return TaskCopy.of(this).after(Optional.of(predecessor)).build();
+    }
+
+    public Task withPredecessorPorts(List<Integer> ports) {
+        return TaskCopy.of(this).predecessorPorts(ports).build();
     }
 
     /** Returns a copy with the given earliest start time. */

@@ -5,6 +5,7 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.WaitReason;
 import io.stackctl.reconcile.DependencyGraph.Dependency;
+import io.stackctl.rollout.PortReadiness;
 import io.stackctl.schedule.SlotTasks;
 
 /**
@@ -88,7 +89,9 @@ final class Starter implements Stage {
             markWaiting(draft, service, task, obstacle.get());
         } else if (gate.mayStart(service, task)) {
             var job = draft.spec(task).mode().job();
-            draft.put(clearWaiting(draft, task).withDesiredState(job ? Desired.COMPLETE : Desired.RUNNING));
+            draft.put(clearWaiting(draft, task)
+                    .withPredecessorPorts(PortReadiness.predecessorPorts(draft.state(), slotTasks, task))
+                    .withDesiredState(job ? Desired.COMPLETE : Desired.RUNNING));
         }
     }
 

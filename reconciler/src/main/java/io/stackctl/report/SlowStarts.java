@@ -8,6 +8,9 @@ import io.stackctl.rollout.ProgressDeadline;
 import io.stackctl.rollout.SlotWait;
 import io.stackctl.schedule.SlotTasks;
 import io.stackctl.spec.Healthcheck;
+import io.stackctl.spec.PortSpec;
+import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.project.SharedNamespaces;
 import io.stackctl.text.BriefDuration;
 import java.time.Duration;
 import java.time.Instant;
@@ -78,10 +81,10 @@ record SlowStarts(StackStatus status, ServiceState service) {
         Optional<Duration> interval = setting(Healthcheck::interval);
         boolean isFrequent = interval.filter(time -> time.compareTo(TaskWaits.MIN_REPORTED_WAIT) <= 0)
                 .isPresent();
-        if (isFrequent || node.isEmpty()) {
+        if (isFrequent || node.isEmpty() || awaitsOnlyItsPorts(task)) {
             return Optional.empty();
         }
-        String first = "the first health check runs only after "
+        String first = "the engine runs the first health check only after "
                 + interval.map(this::describeInterval).orElse("the image's interval, or 30s if it sets none");
         boolean hasStartInterval = setting(Healthcheck::startInterval).isPresent();
         Optional<Node.Engine> oldEngine = node.get().description().engine().filter(SlowStarts::lacksStartInterval);
@@ -104,10 +107,18 @@ record SlowStarts(StackStatus status, ServiceState service) {
                     "start_interval applies only during a start_period, so " + first
                             + "; set healthcheck.start_period");
         }
-        return advise(
-                Topic.HEALTH_CHECK,
-                first + "; shorten healthcheck.interval"
-                        + (oldEngine.isEmpty() ? ", or set start_period and start_interval" : ""));
+        return advise(Topic.HEALTH_CHECK, first + "; shorten healthcheck.interval");
+    }
+
+    /** The agent checks such a task as soon as it listens, so a shorter interval would not help. */
+    private boolean awaitsOnlyItsPorts(Task task) {
+        ServiceSpec spec = service.spec();
+        boolean hasPorts = !task.predecessorPorts().isEmpty()
+                || spec.ports().stream().anyMatch(port -> port.protocol() == PortSpec.Protocol.TCP);
+        return hasPorts
+                && setting(Healthcheck::startInterval).isEmpty()
+                && SharedNamespaces.of(spec).isEmpty()
+                && spec.container().labels().keySet().stream().noneMatch(key -> key.startsWith("traefik."));
     }
 
     private String describeInterval(Duration interval) {

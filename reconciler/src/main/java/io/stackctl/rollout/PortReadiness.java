@@ -13,13 +13,16 @@ import io.stackctl.cluster.reason.TaskError;
 import io.stackctl.release.Release;
 import io.stackctl.schedule.SlotTasks;
 import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 
 /**
  * The rule for when a task is ready for traffic.
  *
  * <ol>
- *   <li>The agent reports a task as running once it passes its health check. Without one, it does so once a published
+ *   <li>The agent reports a task as running once it passes its health check, which the agent runs itself as
+ *       soon as the task listens ({@code EarlyHealthChecks}). Without a check, it does so once a published
  *       port opens, at once if there is none, or after a limited wait ({@code ListeningPortCheck}). The leader ends
  *       that wait early if earlier tasks opened the ports only on demand ({@link PortsOnDemand}).
  *   <li>The leader compares a replacement's ports with those of its {@linkplain Predecessors predecessor}. If it has
@@ -90,6 +93,24 @@ public final class PortReadiness {
     public static Optional<Instant> presumedReadyAt(
             ClusterState state, Service service, SlotTasks slotTasks, Task task) {
         return PortWaits.end(state, service, slotTasks, task);
+    }
+
+    /**
+     * The ports that the newest earlier task of the slot served. A task that failed without passing a health check may
+     * have opened only some of its ports, so it is skipped.
+     */
+    public static List<Integer> predecessorPorts(ClusterState state, SlotTasks slot, Task task) {
+        if (!Feature.PREDECESSOR_PORTS.existsIn(state.settings().format())) {
+            return List.of();
+        }
+        return slot.tasks().stream()
+                .filter(other -> other.creationOrder().compareTo(task.creationOrder()) < 0)
+                .filter(other -> other.status().runningSince().isPresent())
+                .filter(other ->
+                        other.phase() != Phase.FAILED || other.status().health().passed())
+                .max(Comparator.comparing(Task::occupiesSlot).thenComparing(Task::creationOrder))
+                .map(other -> other.status().ports().open())
+                .orElse(List.of());
     }
 
     public static boolean isRestoring(ClusterState state, Service service) {

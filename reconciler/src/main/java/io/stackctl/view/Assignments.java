@@ -51,7 +51,8 @@ final class Assignments {
                 task.desired(),
                 SharedNames.marked(state, spec),
                 task.addresses(),
-                files);
+                files,
+                task.predecessorPorts());
     }
 
     /** Applies the settings that agents read and that change in place. A task keeps the lease that it started with. */

@@ -52,7 +52,14 @@ public final class FallbackAssignments {
 
     private static TaskAssignment assignment(Task task, ServiceSpec spec, List<AssignedFile> files) {
         return new TaskAssignment(
-                task.key(), task.version(), task.slot(), task.desired(), spec, task.addresses(), files);
+                task.key(),
+                task.version(),
+                task.slot(),
+                task.desired(),
+                spec,
+                task.addresses(),
+                files,
+                task.predecessorPorts());
     }
 
     /**

@@ -12,6 +12,7 @@ import java.util.List;
  * A task that a node must run or stop.
  *
  * @param files the spec's secrets and configs, identified by the ID of the stored version
+ * @param predecessorPorts the TCP ports that the previous task of its slot served; empty if they are unknown
  */
 public record TaskAssignment(
         TaskKey key,
@@ -20,9 +21,11 @@ public record TaskAssignment(
         Desired desired,
         ServiceSpec spec,
         List<TaskAddress> addresses,
-        List<AssignedFile> files) {
+        List<AssignedFile> files,
+        List<Integer> predecessorPorts) {
     public TaskAssignment {
         addresses = List.copyOf(addresses);
         files = List.copyOf(files);
+        predecessorPorts = List.copyOf(predecessorPorts);
     }
 }

@@ -301,6 +301,7 @@ public final class IdleRuntime implements ContainerRuntime {
                 Immutable.emptyMap(),
                 Optional.empty(),
                 "",
+                Optional.empty(),
                 Optional.empty());
     }
 

@@ -27,6 +27,7 @@ import io.stackctl.node.agent.task.Sweeper;
 import io.stackctl.node.agent.task.TaskRunner;
 import io.stackctl.node.agent.task.TaskRunnerContext;
 import io.stackctl.node.agent.task.TaskSockets;
+import io.stackctl.node.agent.task.TraefikProxies;
 import io.stackctl.node.agent.thread.Threads;
 import io.stackctl.node.agent.volume.UsedVolumes;
 import io.stackctl.node.dataplane.PortProbe;
@@ -127,7 +128,8 @@ public final class Worker implements AutoCloseable {
                 sockets,
                 volumes,
                 new NamespaceOwners(),
-                new PortSearchPace()));
+                new PortSearchPace(),
+                new TraefikProxies()));
     }
 
     UsedVolumes volumes() {
@@ -325,6 +327,7 @@ public final class Worker implements AutoCloseable {
         context.networks().setDesired(nodeState.networks());
         context.publishedPorts().update(nodeState);
         context.namespaces().update(nodeState);
+        context.proxies().update(nodeState);
         for (var task : nodeState.tasks().values()) {
             var running = runners.get(task.key());
             if (running == null) {

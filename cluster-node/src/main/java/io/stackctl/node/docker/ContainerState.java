@@ -27,6 +27,7 @@ import java.util.SortedMap;
  * @param stopSignal the signal that stops it, from its spec or its image
  * @param runtime the name of its OCI runtime, which may be the engine's default; empty if unknown
  * @param finishedAt when its process last ended; absent if it never has, or if that is unknown
+ * @param probe its health check, from its spec or its image
  */
 public record ContainerState(
         String container,
@@ -48,7 +49,8 @@ public record ContainerState(
         SortedMap<String, String> anonymousVolumes,
         Optional<String> stopSignal,
         String runtime,
-        Optional<Instant> finishedAt) {
+        Optional<Instant> finishedAt,
+        Optional<HealthProbe> probe) {
     /** A container's lifecycle state. */
     public enum Condition {
         CREATED,

@@ -116,6 +116,12 @@ public final class AgentLimits {
     /** How often a starting task looks for its first failed health check, for which the engine sends no health event. */
     public static final Duration FAILED_CHECK_POLL_INTERVAL = Duration.ofSeconds(2);
 
+    /** The time between the end of an early health check and the start of the next. */
+    public static final Duration EARLY_CHECK_INTERVAL = Duration.ofSeconds(1);
+
+    /** Maximum early health checks of a task. Afterward, only the engine checks it. */
+    public static final int MAX_EARLY_CHECKS = 300;
+
     /** Shortest interval between two reports of a starting task's health check output. */
     public static final Duration FAILED_CHECK_REPORT_INTERVAL = Duration.ofSeconds(15);
 

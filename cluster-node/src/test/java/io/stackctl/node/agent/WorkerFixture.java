@@ -27,6 +27,7 @@ import io.stackctl.node.agent.task.Reporter;
 import io.stackctl.node.agent.task.StaleTaskBarrier;
 import io.stackctl.node.agent.task.TaskRunnerContext;
 import io.stackctl.node.agent.task.TaskSockets;
+import io.stackctl.node.agent.task.TraefikProxies;
 import io.stackctl.node.agent.volume.UsedVolumes;
 import io.stackctl.node.dataplane.tunnel.NetworkJoiner;
 import io.stackctl.node.docker.Owner;
@@ -147,7 +148,8 @@ public final class WorkerFixture implements AutoCloseable {
                 TaskSockets.UNCHANGED,
                 UsedVolumes.NONE,
                 new NamespaceOwners(),
-                new PortSearchPace());
+                new PortSearchPace(),
+                new TraefikProxies());
     }
 
     /** Simulates a daemon restart, which loses all in-memory state. */

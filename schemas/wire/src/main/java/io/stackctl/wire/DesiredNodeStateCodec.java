@@ -155,7 +155,8 @@ public final class DesiredNodeStateCodec {
                 .setVersion(task.version().value())
                 .setSlot(TaskCodec.slot(task.slot()))
                 .setDesired(TaskCodec.DESIRED.toMessage(task.desired()))
-                .setSpec(SPEC.encode(task.key().service(), task.spec(), cache));
+                .setSpec(SPEC.encode(task.key().service(), task.spec(), cache))
+                .addAllPredecessorPorts(task.predecessorPorts());
         task.addresses()
                 .forEach(address -> message.addAddresses(TaskAddressMessage.newBuilder()
                         .setNetwork(address.network().value())
@@ -173,7 +174,8 @@ public final class DesiredNodeStateCodec {
                 TaskCodec.DESIRED.fromMessage(message.getDesired()),
                 ScopeCodec.withScope(SpecCodec.read(message.getSpec()), message.hasScope(), message.getScope()),
                 Decoding.each(message.getAddressesList(), TaskCodec::address),
-                Decoding.each(message.getFilesList(), DesiredNodeStateCodec::file));
+                Decoding.each(message.getFilesList(), DesiredNodeStateCodec::file),
+                message.getPredecessorPortsList());
     }
 
     private static AssignedFileMessage file(AssignedFile file) {

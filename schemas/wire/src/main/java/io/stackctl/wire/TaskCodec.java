@@ -42,7 +42,8 @@ public final class TaskCodec {
                 .setBorn(KeyCodec.toMessage(task.creationOrder()))
                 .setCreatedAt(Scalars.toMessage(task.createdAt()))
                 .setNotBefore(Scalars.toMessage(task.notBefore()))
-                .setAttempts(attempts(task.attempts()));
+                .setAttempts(attempts(task.attempts()))
+                .addAllPredecessorPorts(task.predecessorPorts());
         task.node().ifPresent(node -> message.setNode(node.value()));
         task.after().ifPresent(after -> message.setAfter(after.value()));
         task.addresses()
@@ -74,7 +75,8 @@ public final class TaskCodec {
                 Decoding.each(message.getAddressesList(), TaskCodec::address),
                 new Revision(message.getPlaced()),
                 message.getMoving(),
-                Decoding.when(message.hasWaiting(), message, TaskReasonCodec::readWaitReason));
+                Decoding.when(message.hasWaiting(), message, TaskReasonCodec::readWaitReason),
+                message.getPredecessorPortsList());
     }
 
     static TaskAddress address(TaskAddressMessage message) {

@@ -97,6 +97,21 @@ class TargetPortsTest {
         assertThat(routes).containsExactly("8080:80 " + OLD, "8080:90 " + NEW);
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void aReplacementLearnsThePortsThatItsPredecessorServed(Rollout.Order updateOrder) {
+        order = updateOrder;
+        healthTest = Optional.of(PASSING_TEST);
+        apply(OLD);
+        assertThat(world.tasks()).allMatch(task -> task.predecessorPorts().isEmpty());
+
+        apply(NEW);
+
+        assertThat(serving())
+                .map(key -> world.state.tasks().get(key).orElseThrow().predecessorPorts())
+                .containsExactly(List.of(80), List.of(80));
+    }
+
     @Test
     void theOldTasksOfAPausedUpdateKeepTheirTarget() {
         apply(OLD, tcp(8080, 80));

@@ -42,7 +42,8 @@ final class AnonymousMounts {
                 assigned.desired(),
                 AnonymousVolumes.withImagePaths(spec, imagePaths),
                 assigned.addresses(),
-                assigned.files());
+                assigned.files(),
+                assigned.predecessorPorts());
         this.paths = new TreeSet<>(imagePaths);
         paths.addAll(AnonymousVolumes.declaredPaths(spec));
         paths.addAll(AnonymousVolumes.paths(spec));

@@ -4,7 +4,7 @@ import io.stackctl.cluster.Bytes;
 import io.stackctl.node.limits.AgentLimits;
 import java.nio.charset.StandardCharsets;
 
-/** Keeps the end of a hook's output for the error message. */
+/** Keeps the end of the output of a hook or health check, for a message. */
 final class HookOutput {
     private final StringBuilder tail = new StringBuilder();
 
@@ -21,8 +21,12 @@ final class HookOutput {
         add(line);
     }
 
+    String text() {
+        return tail.toString().strip();
+    }
+
     String failure(String hook, int exitCode) {
-        var text = tail.toString().strip();
+        String text = text();
         return hook + " exited with code " + exitCode + (text.isEmpty() ? "" : ": " + text);
     }
 }

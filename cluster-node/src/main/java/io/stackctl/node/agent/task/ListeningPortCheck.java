@@ -174,7 +174,7 @@ public final class ListeningPortCheck {
                         .toList(),
                 ports.stream()
                         .filter(port -> !opened.contains(port))
-                        .filter(port -> !isInRange(ports, port) || port.equals(Collections.min(ports)))
+                        .filter(port -> !opensOnDemand(ports, port))
                         .toList(),
                 List.copyOf(found.unreachable()),
                 Stream.concat(
@@ -190,6 +190,16 @@ public final class ListeningPortCheck {
                         .toList(),
                 found.bindings(),
                 false);
+    }
+
+    /** The published TCP targets, except for those of a range, which open on demand. */
+    static List<Integer> steadyTargets(TaskAssignment task) {
+        Set<Integer> ports = ports(task, Set.of());
+        return ports.stream().filter(port -> !opensOnDemand(ports, port)).toList();
+    }
+
+    private static boolean opensOnDemand(Set<Integer> ports, int port) {
+        return isInRange(ports, port) && port != Collections.min(ports);
     }
 
     private static Set<Integer> publishedUdpPorts(TaskAssignment task) {

@@ -15,8 +15,10 @@ import io.stackctl.spec.project.ProjectLifecycle;
 import io.stackctl.view.TaskAssignment;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Decides whether a task whose container runs is still starting, is running, or has to be stopped. Not thread-safe. */
 final class RunningContainerCheck {
@@ -29,6 +31,8 @@ final class RunningContainerCheck {
     private final ListeningPortCheck portCheck;
     private final StaleImageCheck staleImageCheck;
     private final FailedCheckReports failedChecks;
+    private final EarlyHealthChecks earlyChecks;
+    private Optional<Duration> healthySince = Optional.empty();
     private Optional<Duration> hookFailedAt = Optional.empty();
     private Optional<String> portWarning = Optional.empty();
 
@@ -48,6 +52,7 @@ final class RunningContainerCheck {
         this.portCheck = new ListeningPortCheck();
         this.staleImageCheck = new StaleImageCheck(context);
         this.failedChecks = new FailedCheckReports(tracker);
+        this.earlyChecks = new EarlyHealthChecks(context, inbox::signal);
     }
 
     NextStep run(TaskAssignment task, ContainerState container) throws RuntimeFailure {
@@ -91,20 +96,28 @@ final class RunningContainerCheck {
                     tracker.setActivity(TaskActivity.PROCESS_STARTED);
                 }
                 boolean awaitsHealth = container.health() == Health.STARTING && !container.paused();
-                yield awaitsHealth ? reportFailedCheck(container) : next;
+                yield awaitsHealth ? awaitFirstPass(task, container) : next;
             }
         };
     }
 
-    private NextStep reportFailedCheck(ContainerState container) {
+    private NextStep awaitFirstPass(TaskAssignment task, ContainerState container) {
         // This step is polled, so occasional failures must not add up to the limit.
         retries.resetFailedAttempts();
         if (tracker.isBlocked()) {
             // The engine failure is cleared after this step, which may restore the activity from before it.
             return NextStep.NOW;
         }
-        return new NextStep.OnSignal(failedChecks.observe(
-                container.lastProbe(), context.leases().clock().uptime()));
+        return switch (earlyChecks.step(task, container)) {
+            case EarlyHealthChecks.Passed _ -> checkPorts(task, container, true);
+            case EarlyHealthChecks.Waiting(Optional<Duration> delay) -> {
+                Optional<Duration> nextReport = failedChecks.observe(
+                        earlyChecks.failedOutput().or(container::lastProbe),
+                        context.leases().clock().uptime());
+                yield new NextStep.OnSignal(
+                        Stream.concat(delay.stream(), nextReport.stream()).min(Comparator.naturalOrder()));
+            }
+        };
     }
 
     /** A short one-off command takes its hooks with it when it exits, which must not fail the command. */
@@ -123,14 +136,32 @@ final class RunningContainerCheck {
         Health health = container.paused() && !resultApplies ? Health.SUSPENDED : container.health();
         return switch (health) {
             case NONE -> checkPorts(task, container, false);
-            case STARTING -> NextStep.ON_SIGNAL;
+            // A running task has passed a check, even if the engine has yet to run its own first one.
+            case STARTING -> isStarting() ? NextStep.ON_SIGNAL : checkPorts(task, container, true);
             case SUSPENDED -> NextStep.onSignalOrAfter(AgentLimits.PAUSE_POLL_INTERVAL);
             case HEALTHY -> handleHealthy(task, container);
             case UNHEALTHY -> handleUnhealthy(task, container);
         };
     }
 
+    /** The predecessor stops soon after this task runs, and Traefik must route to this one by then. */
+    private Duration remainingProxyDelay(TaskAssignment task, ContainerState container) {
+        if (!isStarting()
+                || task.predecessorPorts().isEmpty()
+                || !context.proxies().routeByEngineHealth(task, container)) {
+            return Duration.ZERO;
+        }
+        Duration now = context.leases().clock().uptime();
+        Duration since = healthySince.orElse(now);
+        healthySince = Optional.of(since);
+        return since.plus(TraefikProxies.RELOAD_TIME).minus(now);
+    }
+
     private NextStep handleHealthy(TaskAssignment task, ContainerState container) {
+        Duration proxyDelay = remainingProxyDelay(task, container);
+        if (proxyDelay.isPositive()) {
+            return NextStep.onSignalOrAfter(proxyDelay);
+        }
         NextStep next = checkPorts(task, container, true);
         if (tracker.status().unhealthy()) {
             tracker.setError(Optional.empty());

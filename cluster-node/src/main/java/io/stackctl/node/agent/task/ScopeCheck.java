@@ -52,7 +52,14 @@ record ScopeCheck(TaskRunnerContext context, TaskAssignment task) {
         var spec = AnonymousVolumes.withImagePaths(
                 task.spec(), AnonymousVolumes.unmountedImagePaths(task.spec(), imagePaths));
         var complete = new TaskAssignment(
-                task.key(), task.version(), task.slot(), task.desired(), spec, task.addresses(), task.files());
+                task.key(),
+                task.version(),
+                task.slot(),
+                task.desired(),
+                spec,
+                task.addresses(),
+                task.files(),
+                task.predecessorPorts());
         var template = new TaskTemplate(complete, context.owner().node(), context.runtime()::describe);
         var expanded = ContainerDefinitions.of(complete, context.owner(), List.of(), List.of(), template)
                 .mounts();

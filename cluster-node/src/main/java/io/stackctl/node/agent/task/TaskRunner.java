@@ -355,7 +355,7 @@ public final class TaskRunner implements Runnable {
                 }
                 NextStep next = runningCheck.run(instructions.assignment(), container);
                 if (tracker.phase() == Phase.RUNNING) {
-                    storage.markServed(container.health() == ContainerState.Health.HEALTHY);
+                    storage.markServed(tracker.status().health().passed());
                 }
                 yield next;
             }

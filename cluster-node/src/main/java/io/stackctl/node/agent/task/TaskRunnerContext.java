@@ -44,7 +44,8 @@ public record TaskRunnerContext(
         TaskSockets sockets,
         UsedVolumes volumes,
         NamespaceOwners namespaces,
-        PortSearchPace portSearches) {
+        PortSearchPace portSearches,
+        TraefikProxies proxies) {
     /** The retry policy for engine calls. */
     public record Retry(int maxAttempts, Duration initialDelay, Duration maxDelay) {
         public static final Retry DEFAULT = new Retry(

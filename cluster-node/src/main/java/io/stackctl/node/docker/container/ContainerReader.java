@@ -4,14 +4,17 @@ import io.stackctl.cluster.Status;
 import io.stackctl.node.docker.ContainerState;
 import io.stackctl.node.docker.ContainerState.Condition;
 import io.stackctl.node.docker.ContainerState.Health;
+import io.stackctl.node.docker.HealthProbe;
 import io.stackctl.node.docker.Labels;
 import io.stackctl.spec.AnonymousVolumeName;
 import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.spec.PortSpec;
 import io.stackctl.spec.SlotVolumeNames;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -24,6 +27,7 @@ import tools.jackson.databind.JsonNode;
 /** Parses the engine's container inspect response. */
 public final class ContainerReader {
     private static final int DEFAULT_RETRIES = 3;
+    private static final List<String> DEFAULT_SHELL = List.of("/bin/sh", "-c");
 
     private ContainerReader() {}
 
@@ -77,7 +81,35 @@ public final class ContainerReader {
                 anonymousVolumes(json),
                 text(json.path("Config").path("StopSignal")),
                 json.path("HostConfig").path("Runtime").asString(""),
-                time(state.path("FinishedAt")));
+                time(state.path("FinishedAt")),
+                probe(json.path("Config")));
+    }
+
+    private static Optional<HealthProbe> probe(JsonNode config) {
+        JsonNode check = config.path("Healthcheck");
+        List<String> test = texts(check.path("Test"));
+        if (test.size() < 2 || !Set.of("CMD", "CMD-SHELL").contains(test.getFirst())) {
+            return Optional.empty();
+        }
+        var command = new ArrayList<String>();
+        if (test.getFirst().equals("CMD-SHELL")) {
+            List<String> shell = texts(config.path("Shell"));
+            command.addAll(shell.isEmpty() ? DEFAULT_SHELL : shell);
+        }
+        command.addAll(test.subList(1, test.size()));
+        return Optional.of(new HealthProbe(
+                command,
+                probeTime(check.path("Interval")),
+                probeTime(check.path("Timeout")),
+                check.path("StartInterval").asLong(0) > 0));
+    }
+
+    private static Duration probeTime(JsonNode nanos) {
+        return nanos.asLong(0) > 0 ? Duration.ofNanos(nanos.asLong(0)) : HealthProbe.DEFAULT_TIME;
+    }
+
+    private static List<String> texts(JsonNode array) {
+        return array.valueStream().map(element -> element.asString("")).toList();
     }
 
     /** The engine reports the year 1 for what has not happened. */

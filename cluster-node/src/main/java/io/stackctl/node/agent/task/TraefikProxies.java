@@ -1,0 +1,81 @@
+package io.stackctl.node.agent.task;
+
+import io.stackctl.node.docker.ContainerState;
+import io.stackctl.spec.Command;
+import io.stackctl.view.DesiredNodeState;
+import io.stackctl.view.TaskAssignment;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Recognizes the tasks that Traefik's Docker provider may route to. It ignores a container until the engine itself reports
+ * it as healthy, so such a task cannot take over from its predecessor any earlier. Thread-safe.
+ */
+public final class TraefikProxies {
+    /** The default of {@code providers.providersThrottleDuration}: Traefik may apply a change this much later. */
+    static final Duration RELOAD_TIME = Duration.ofSeconds(2);
+
+    private static final Pattern IMAGE = Pattern.compile("(.*/)?traefik([:@][^/]*)?");
+    private static final Pattern ANY_PROVIDER = Pattern.compile("(--|traefik_)providers[._]");
+    private static final Pattern DOCKER_PROVIDER = Pattern.compile("(--|traefik_)providers[._]docker(?!=false)");
+    private static final Pattern NEEDS_LABELS =
+            Pattern.compile("providers[._]docker[._](exposedbydefault=false|swarmmode(?!=false))");
+
+    /** The node's Traefik tasks that may route to containers without labels, as Traefik does by default. */
+    private volatile List<TaskAssignment> exposingAll = List.of();
+
+    public void update(DesiredNodeState nodeState) {
+        exposingAll = nodeState.tasks().values().stream()
+                .filter(TraefikProxies::mayExposeAll)
+                .toList();
+    }
+
+    /** Labels show it for any Traefik, also one that is not a task. The container's labels include those of its image. */
+    boolean routeByEngineHealth(TaskAssignment task, ContainerState container) {
+        return enableTraefik(container.labels())
+                .orElseGet(() -> enableTraefik(task.spec().labels()).isEmpty()
+                        && exposingAll.stream().anyMatch(proxy -> reaches(proxy, task)));
+    }
+
+    /** Empty if there is no label for Traefik. */
+    private static Optional<Boolean> enableTraefik(Map<String, String> labels) {
+        List<String> own = labels.entrySet().stream()
+                .map(label -> (label.getKey() + "=" + label.getValue()).toLowerCase(Locale.ROOT))
+                .filter(label -> label.startsWith("traefik."))
+                .toList();
+        return own.isEmpty() ? Optional.empty() : Optional.of(!own.contains("traefik.enable=false"));
+    }
+
+    /** A proxy without an address uses the host's network, from which it reaches every container. */
+    private static boolean reaches(TaskAssignment proxy, TaskAssignment task) {
+        return !proxy.key().service().equals(task.key().service())
+                && (proxy.addresses().isEmpty()
+                        || proxy.addresses().stream()
+                                .anyMatch(own -> task.addresses().stream()
+                                        .anyMatch(other -> other.network().equals(own.network()))));
+    }
+
+    /** If neither its command nor its environment names a provider, Traefik reads a file, whose settings are unknown. */
+    private static boolean mayExposeAll(TaskAssignment task) {
+        String image = task.spec().container().image();
+        if (!image.contains("traefik") || !IMAGE.matcher(image).matches()) {
+            return false;
+        }
+        Command command = task.spec().container().command();
+        List<String> settings = Stream.of(command.entrypoint(), command.arguments(), command.environment())
+                .flatMap(List::stream)
+                .map(text -> text.toLowerCase(Locale.ROOT))
+                .toList();
+        return !hasMatch(settings, ANY_PROVIDER)
+                || (hasMatch(settings, DOCKER_PROVIDER) && !hasMatch(settings, NEEDS_LABELS));
+    }
+
+    private static boolean hasMatch(List<String> settings, Pattern pattern) {
+        return settings.stream().anyMatch(pattern.asPredicate());
+    }
+}

@@ -1,0 +1,18 @@
+package io.stackctl.node.docker;
+
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * A container's health check as the engine runs it, with the image's settings and the engine's defaults applied.
+ *
+ * @param command the program and its arguments, including the shell if the check uses one
+ */
+public record HealthProbe(List<String> command, Duration interval, Duration timeout, boolean hasStartInterval) {
+    /** The engine's default for the interval and for the timeout. */
+    public static final Duration DEFAULT_TIME = Duration.ofSeconds(30);
+
+    public HealthProbe {
+        command = List.copyOf(command);
+    }
+}
