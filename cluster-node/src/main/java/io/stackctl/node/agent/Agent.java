@@ -27,12 +27,10 @@ import io.stackctl.node.metrics.DurationHistogram;
 import io.stackctl.node.probe.ProbeLimits;
 import io.stackctl.node.store.blob.BlobStore;
 import io.stackctl.view.Transit;
-import io.stackctl.wire.retry.Backoff;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -74,6 +72,7 @@ public final class Agent implements AutoCloseable {
 
     private volatile Revision applied = Revision.ZERO;
     private volatile Optional<Node.Description> description = Optional.empty();
+    private volatile Duration reconnectDelay = Duration.ZERO;
     private volatile boolean closed;
     private volatile boolean hostShutdown;
     private volatile Runnable onRemoved = () -> {};
@@ -203,6 +202,11 @@ public final class Agent implements AutoCloseable {
         return current.isPresent();
     }
 
+    /** The pause that followed the last failed session. */
+    Duration reconnectDelay() {
+        return reconnectDelay;
+    }
+
     /** The time taken to apply each new revision to DNS and load balancing. */
     public DurationHistogram.Snapshot applyTimes() {
         return applier.applyTimes();
@@ -256,17 +260,16 @@ public final class Agent implements AutoCloseable {
     }
 
     private void sessionLoop() {
-        var backoff = new Backoff(AgentLimits.MIN_RECONNECT_DELAY, AgentLimits.MAX_RECONNECT_DELAY);
+        var reconnects = new Reconnects(
+                problem -> LOG.warn("no session with a manager: {}; the node keeps its last desired state", problem));
         try {
             while (!closed) {
-                var problem = runSession(backoff);
+                LinkBroken failure = runSession(reconnects);
                 if (closed) {
                     return;
                 }
-                if (backoff.attempts() == 0) {
-                    LOG.warn("no session with a manager: {}; the node keeps its last desired state", problem);
-                }
-                TimeUnit.NANOSECONDS.sleep(jittered(backoff.next()).toNanos());
+                reconnectDelay = reconnects.failed(failure);
+                TimeUnit.NANOSECONDS.sleep(reconnectDelay.toNanos());
             }
         } catch (InterruptedException _) {
             // The daemon is stopping.
@@ -274,7 +277,7 @@ public final class Agent implements AutoCloseable {
     }
 
     /** Runs one session until it ends, and returns the reason. */
-    private String runSession(Backoff backoff) throws InterruptedException {
+    private LinkBroken runSession(Reconnects reconnects) throws InterruptedException {
         try (var connection = link.open()) {
             var session = new AgentSession(
                     settings.owner(),
@@ -300,14 +303,14 @@ public final class Agent implements AutoCloseable {
             if (hostShutdown) {
                 session.announceHostShutdown();
             }
-            session.run(backoff::reset);
-            return "the manager closed the session";
+            session.run(reconnects::succeeded);
+            return new LinkBroken("the manager closed the session");
         } catch (LinkBroken broken) {
             // Ignore a removal reported by an outdated manager: the node may have rejoined since.
             if (broken.removalPrecedence().filter(applier::mayApply).isPresent()) {
                 onRemoved.run();
             }
-            return String.valueOf(broken.getMessage());
+            return broken;
         } finally {
             current.ifPresent(ended -> resumable = ended.resumable());
             current = Optional.empty();
@@ -319,11 +322,6 @@ public final class Agent implements AutoCloseable {
 
     private Node.Description description() {
         return description.orElseGet(describer::describe);
-    }
-
-    /** Adds jitter so that nodes that lost the same manager do not all reconnect at once. */
-    private static Duration jittered(Duration pause) {
-        return Duration.ofNanos(ThreadLocalRandom.current().nextLong(pause.toNanos() / 2, pause.toNanos() + 1));
     }
 
     /** Starts no more containers, and returns the rest of the procedure for a host that shuts down. */

@@ -1,5 +1,6 @@
 package io.stackctl.node.agent;
 
+import io.grpc.Status;
 import io.stackctl.cluster.Bytes;
 import io.stackctl.cluster.Feature;
 import io.stackctl.cluster.Node;
@@ -59,6 +60,12 @@ import org.slf4j.LoggerFactory;
 final class AgentSession {
     private static final Logger LOG = LoggerFactory.getLogger(AgentSession.class);
 
+    /**
+     * The lowest format of a cluster that this agent works for. A lost manager can hold a leader of 1.5.0 at this format,
+     * and that leader reads all reports. A leader of 1.4.0 cannot be told apart until it rejects one.
+     */
+    private static final int LOWEST_CLUSTER_FORMAT = Feature.MINIMUM_FORMAT - 1;
+
     private final Owner owner;
     private final ManagerLink.Session session;
     private final Worker worker;
@@ -96,6 +103,9 @@ final class AgentSession {
     private final ContentAssembler assembler = new ContentAssembler();
 
     private Runnable onApplied = () -> {};
+
+    /** The format that the leader has named; 0 until it does. Used only by the receiving thread. */
+    private int clusterFormat;
 
     /** What the next session can resume from. Used only by the receiving thread. */
     private Optional<ResumableState> resumable = Optional.empty();
@@ -228,18 +238,34 @@ final class AgentSession {
             for (var message = session.receive(); message.isPresent(); message = session.receive()) {
                 receive(message.get());
             }
+        } catch (LinkBroken broken) {
+            boolean leaderCannotRead =
+                    broken.code() == Status.Code.INVALID_ARGUMENT && clusterFormat < Feature.MINIMUM_FORMAT;
+            throw leaderCannotRead
+                    ? clusterTooOld("its leader rejected a report (" + broken.getMessage() + ")")
+                    : broken;
         } finally {
             sender.interrupt();
             ended.countDown();
         }
     }
 
+    private static LinkBroken clusterTooOld(String evidence) {
+        return new LinkBroken(
+                LinkBroken.Kind.CLUSTER_TOO_OLD,
+                "this daemon is too new for the cluster: " + evidence + ". " + UpgradeContract.CLUSTER_TOO_OLD
+                        + ". Then restart this daemon, which retries only rarely");
+    }
+
     private void handleWelcome(Welcome welcome) throws LinkBroken {
         if (!welcome.getClusterId().equals(owner.cluster().value())) {
-            throw new LinkBroken("the manager belongs to cluster " + welcome.getClusterId()
-                    + ", but this node belongs to cluster " + owner.cluster());
+            throw new LinkBroken(
+                    LinkBroken.Kind.OTHER_CLUSTER,
+                    "the manager belongs to cluster " + welcome.getClusterId() + ", but this node belongs to cluster "
+                            + owner.cluster());
         }
         setHeartbeatInterval(welcome.getHeartbeatMillis());
+        setClusterFormat(welcome.getFormats());
         if (welcome.getNow() > 0) {
             ClockSkew.between(helloSentAt, Instant.EPOCH.plusNanos(welcome.getNow()), Instant.now())
                     .warning()
@@ -274,11 +300,12 @@ final class AgentSession {
                 }
             }
             case MEMBERSHIP -> {
-                if (message.getMembership().getFormats() < Feature.MINIMUM_FORMAT) {
-                    throw new LinkBroken("this daemon is too new for the cluster. " + UpgradeContract.CLUSTER_TOO_OLD);
+                int format = message.getMembership().getFormats();
+                if (format < LOWEST_CLUSTER_FORMAT) {
+                    throw clusterTooOld("it has format " + format);
                 }
                 setHeartbeatInterval(message.getMembership().getHeartbeatMillis());
-                raiseMaxLogFormat(message.getMembership().getFormats());
+                setClusterFormat(format);
                 worker.limitDiskUse(
                         message.getMembership().getRotatesLogs(),
                         message.getMembership().getCleansImages());
@@ -290,10 +317,11 @@ final class AgentSession {
     }
 
     /**
-     * Raises the log format, and resends the node description and task statuses, which were sent without the newer
-     * format's fields.
+     * Records the cluster's format. If it permits more fields, resends the node description and task statuses, which
+     * were sent without them.
      */
-    private void raiseMaxLogFormat(int next) {
+    private void setClusterFormat(int next) {
+        clusterFormat = next;
         if (next <= maxLogFormat) {
             return;
         }
@@ -335,9 +363,11 @@ final class AgentSession {
         }
         if (!applier.mayApply(message.getPrecedence())) {
             session.markOutdated();
-            throw new LinkBroken("the manager's state (revision " + message.getRevision()
-                    + ") is older than the state this node has applied: the cluster was recovered without that "
-                    + "manager, or its data directory is outdated");
+            throw new LinkBroken(
+                    LinkBroken.Kind.OUTDATED_MANAGER,
+                    "the manager's state (revision " + message.getRevision()
+                            + ") is older than the state this node has applied: the cluster was recovered without that "
+                            + "manager, or its data directory is outdated");
         }
         onApplied.run();
         onApplied = () -> {};

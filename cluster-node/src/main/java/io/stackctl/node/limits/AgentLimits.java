@@ -179,6 +179,15 @@ public final class AgentLimits {
      */
     public static final Duration MAX_RECONNECT_DELAY = Duration.ofSeconds(2);
 
+    /**
+     * Delay before the second attempt to work for a cluster that is too old. Each attempt makes the node ready and restarts
+     * the leader's wait for its leases, so the delay exceeds the node-down timeout, and doubles to outlast a long lease.
+     */
+    public static final Duration MIN_OLDER_CLUSTER_DELAY = Duration.ofMinutes(1);
+
+    /** Maximum delay between attempts to work for a cluster that is too old. */
+    public static final Duration MAX_OLDER_CLUSTER_DELAY = Duration.ofHours(1);
+
     /** Maximum concurrent client commands in a node's containers, shared fairly between stacks. */
     public static final int MAX_COMMANDS = 64;
 

@@ -45,8 +45,7 @@ public final class RaftStore implements Store {
     private final Settings settings;
     private final FatalExit fatal;
     private final Optional<DataKeys> keys;
-    private final OlderManagers olderManagers =
-            new OlderManagers(() -> state().settings().format());
+    private final OlderManagers olderManagers = new OlderManagers(this::state);
     private volatile @Nullable RunningState running;
     private volatile @Nullable Thread tuning;
     /** Kept after the store is closed, so that a late reader never sees a state older than the one it waited for. */
@@ -184,7 +183,7 @@ public final class RaftStore implements Store {
         try {
             checkVoter(node, directory);
             directory.keys().onLogOpened(storage.lastIndex());
-            olderManagers.logOpened(storage.lastFormat());
+            olderManagers.logOpened(storage.lastFormat(), storage.transactionsNewestFirst());
             if (!settings.initialVoters.isEmpty()) {
                 directory.markOpened();
             }

@@ -11,8 +11,12 @@ import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.storage.LogStorage;
 import com.alipay.sofa.jraft.storage.RaftMetaStorage;
 import com.alipay.sofa.jraft.storage.SnapshotStorage;
+import io.stackctl.cluster.Transaction;
+import io.stackctl.wire.DecodeException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -78,14 +82,31 @@ final class StorageFactory implements JRaftServiceFactory {
 
     /** Returns the format of the log's last transaction, or 0 if it has none. */
     int lastFormat() {
-        long first = Math.max(1, firstIndex());
-        for (long index = lastIndex(); log != null && index >= first; index--) {
-            LogEntry entry = log.getEntry(index);
-            if (entry != null && entry.getType() == EntryType.ENTRY_TYPE_DATA) {
-                return LogFormat.of(entry.getData());
+        return entriesNewestFirst().findFirst().map(LogFormat::of).orElse(0);
+    }
+
+    /** Reads the log's transactions lazily. Skips one that cannot be decoded, which the state machine reports. */
+    Stream<Transaction> transactionsNewestFirst() {
+        return entriesNewestFirst().mapMulti((data, transactions) -> {
+            var bytes = new byte[data.remaining()];
+            data.duplicate().get(bytes);
+            try {
+                transactions.accept(LogFormat.decode(bytes));
+            } catch (DecodeException _) {
+                // Nothing can be learned from this entry.
             }
-        }
-        return 0;
+        });
+    }
+
+    private Stream<ByteBuffer> entriesNewestFirst() {
+        long first = Math.max(1, firstIndex());
+        return Stream.iterate(lastIndex(), index -> index >= first, index -> index - 1)
+                .mapMulti((index, entries) -> {
+                    LogEntry entry = log == null ? null : log.getEntry(index);
+                    if (entry != null && entry.getType() == EntryType.ENTRY_TYPE_DATA) {
+                        entries.accept(entry.getData());
+                    }
+                });
     }
 
     VoterHistory voters() {

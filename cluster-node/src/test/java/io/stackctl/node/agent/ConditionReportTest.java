@@ -3,6 +3,7 @@ package io.stackctl.node.agent;
 import static io.stackctl.node.agent.WorkerFixture.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grpc.Status;
 import io.stackctl.cluster.Feature;
 import io.stackctl.cluster.NodeCondition.Kind;
 import io.stackctl.cluster.reason.Advice;
@@ -13,6 +14,7 @@ import io.stackctl.node.wiring.AgentWiring;
 import io.stackctl.wire.ConditionReport;
 import io.stackctl.wire.DecodeException;
 import io.stackctl.wire.proto.AgentMessage;
+import io.stackctl.wire.proto.Assignments;
 import io.stackctl.wire.proto.ManagerMessage;
 import io.stackctl.wire.proto.MembershipUpdate;
 import java.io.IOException;
@@ -79,10 +81,49 @@ class ConditionReportTest {
     }
 
     @Test
-    void anAgentEndsItsSessionWithAClusterBelowTheMinimumFormat() {
+    void anAgentWorksForALeaderThatALostManagerHoldsAtThePreviousFormat() {
         sendFormat(Feature.MINIMUM_FORMAT - 1);
+        manager.send(ManagerMessage.newBuilder()
+                .setAssignments(Assignments.newBuilder()
+                        .setSequence(1)
+                        .setComplete(true)
+                        .setRevision(7))
+                .build());
+
+        Await.until(
+                "the assignments are applied",
+                LIMIT,
+                () -> agent.appliedRevision().value() == 7);
+        assertThat(manager.sessions()).isEqualTo(1);
+    }
+
+    @Test
+    void anAgentStaysAwayFromAnOlderClusterSoThatItsNodeIsSeenAsDown() {
+        sendFormat(Feature.MINIMUM_FORMAT - 2);
+
+        awaitLongPause();
+    }
+
+    @Test
+    void anAgentStaysAwayFromALeaderThatCannotReadItsReports() {
+        sendFormat(Feature.MINIMUM_FORMAT - 1);
+        manager.failSession(Status.INVALID_ARGUMENT);
+
+        awaitLongPause();
+    }
+
+    @Test
+    void anAgentReconnectsAtOnceAfterACurrentLeaderHasRejectedAMessage() {
+        sendFormat(Feature.MINIMUM_FORMAT);
+        manager.failSession(Status.INVALID_ARGUMENT);
 
         awaitSession(2);
+    }
+
+    private void awaitLongPause() {
+        Await.until("the agent pauses", LIMIT, () -> agent.reconnectDelay().compareTo(Duration.ofMinutes(1)) >= 0);
+        assertThat(agent.connected()).isFalse();
+        assertThat(manager.sessions()).isEqualTo(1);
     }
 
     private void awaitSession(int number) {

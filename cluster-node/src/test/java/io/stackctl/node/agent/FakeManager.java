@@ -1,5 +1,6 @@
 package io.stackctl.node.agent;
 
+import io.grpc.Status;
 import io.stackctl.node.agent.link.ManagerLink;
 import io.stackctl.node.agent.link.ManagerLink.CommandStream;
 import io.stackctl.node.agent.link.ManagerLink.LinkBroken;
@@ -42,6 +43,7 @@ final class FakeManager implements ManagerLink {
     private volatile String cluster = WorkerFixture.OWNER.cluster().value();
     private final AtomicInteger sessions = new AtomicInteger();
     private volatile BlockingQueue<Optional<ManagerMessage>> toAgent = new LinkedBlockingQueue<>();
+    private volatile Optional<Status> failure = Optional.empty();
     private long sequence;
 
     int sessions() {
@@ -94,6 +96,11 @@ final class FakeManager implements ManagerLink {
         toAgent.add(Optional.of(message));
     }
 
+    void failSession(Status status) {
+        failure = Optional.of(status);
+        endSession();
+    }
+
     void endSession() {
         toAgent.add(Optional.empty());
     }
@@ -128,8 +135,14 @@ final class FakeManager implements ManagerLink {
             }
 
             @Override
-            public Optional<ManagerMessage> receive() throws InterruptedException {
-                return queue.take();
+            public Optional<ManagerMessage> receive() throws InterruptedException, LinkBroken {
+                var message = queue.take();
+                var status = failure;
+                if (message.isEmpty() && status.isPresent()) {
+                    failure = Optional.empty();
+                    throw new LinkBroken(status.get().toString(), status.get().asException());
+                }
+                return message;
             }
 
             @Override

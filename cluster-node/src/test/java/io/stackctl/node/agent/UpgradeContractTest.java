@@ -71,6 +71,31 @@ class UpgradeContractTest {
         }
     }
 
+    /** Otherwise the agent would describe its node without the newer fields until the first membership update. */
+    @ParameterizedTest
+    @ValueSource(ints = {13, 14})
+    void theWelcomeNamesTheFormatToAgentsThatKnowTheField(int agentFormat) throws Exception {
+        try (var cluster = new ProcessCluster(directory)) {
+            var node = NodeBuilder.withLogFormat(NodeBuilder.node("other", 1, Instant.EPOCH), agentFormat)
+                    .with(Node.Role.WORKER, Instant.EPOCH);
+            cluster.commitElsewhere(new Change.PutNode(node));
+            int format = cluster.state().settings().format();
+            var channel = cluster.channel();
+            try {
+                var session = AgentsGrpc.newBlockingV2Stub(channel).session();
+                session.write(AgentMessage.newBuilder()
+                        .setHello(Hello.newBuilder()
+                                .setNodeId(node.id().value())
+                                .setDescription(NodeCodec.toMessage(node.description())))
+                        .build());
+
+                assertThat(session.read().getWelcome().getFormats()).isEqualTo(agentFormat == 13 ? 0 : format);
+            } finally {
+                channel.shutdownNow();
+            }
+        }
+    }
+
     @Tag("slow")
     @ParameterizedTest
     @ValueSource(strings = {"57e800e", "2f5b746"})

@@ -230,6 +230,9 @@ install_node() {
     [ "$(installed_version)" != "$version" ] || [ -n "$changes_kind" ] || set -- systemctl restart stackd
     # The package lets only a single node skip 1.5.0.
     [ "$(daemon node ls --quiet 2>/dev/null | wc -l)" != 1 ] || export STACKCTL_ONLY_NODE=yes
+    # Without this list, the package would start the old daemon once more to ask it.
+    STACKCTL_NODE_VERSIONS=$(daemon node ls --format '{{.Hostname}} {{.Version}}' 2>/dev/null) || true
+    export STACKCTL_NODE_VERSIONS
     process=$(daemon_process)
     with_dns "$@"
     # If policy-rc.d forbade the restart, the daemon has lost its runtime, and its version does not show that.

@@ -1,6 +1,7 @@
 package io.stackctl.node.agent.link;
 
 import io.grpc.Channel;
+import io.grpc.Status;
 import io.stackctl.wire.proto.AgentMessage;
 import io.stackctl.wire.proto.ExecInput;
 import io.stackctl.wire.proto.ExecOutput;
@@ -81,6 +82,16 @@ public interface ManagerLink {
     final class LinkBroken extends Exception {
         private static final long serialVersionUID = 1;
 
+        /** Why the link broke, if the agent itself ended it. */
+        public enum Kind {
+            OTHER_CLUSTER,
+            OUTDATED_MANAGER,
+            CLUSTER_TOO_OLD,
+            OTHER
+        }
+
+        private final Kind kind;
+
         /** 0 if the node was not removed. */
         private final long removalPrecedence;
 
@@ -90,12 +101,27 @@ public interface ManagerLink {
 
         LinkBroken(String message, Throwable cause, Optional<Long> removalPrecedence) {
             super(message, cause);
+            this.kind = Kind.OTHER;
             this.removalPrecedence = removalPrecedence.orElse(0L);
         }
 
         public LinkBroken(String message) {
+            this(Kind.OTHER, message);
+        }
+
+        public LinkBroken(Kind kind, String message) {
             super(message);
+            this.kind = kind;
             this.removalPrecedence = 0;
+        }
+
+        public Kind kind() {
+            return kind;
+        }
+
+        /** The status with which the call failed; {@code UNKNOWN} if there is none. */
+        public Status.Code code() {
+            return Status.fromThrowable(this).getCode();
         }
 
         /**

@@ -2,6 +2,7 @@ package io.stackctl.node.control.loop;
 
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.DataPath;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeCondition;
 import io.stackctl.cluster.NodeId;
@@ -34,19 +35,25 @@ final class NodeReports {
     }
 
     /**
-     * The Hello message of a 1.5.0 agent omits the fields that were added after the first log format. A daemon that was not
-     * downgraded sends its full description right afterward. Keep the known values until then, or every new session
-     * would briefly disconnect the node from the overlay networks.
+     * A Hello message omits the fields that were added after the minimum format, and that of a 1.5.0 agent those added
+     * after the first format. A daemon that was not downgraded sends its full description right afterward. Keep the
+     * known values until then, or every new session would briefly disconnect the node from the overlay networks.
      */
     private static Node.Description mergeHello(Node.Description existing, Node.Description reported) {
-        return reported.dataPath().isEmpty() && reported.maxLogFormat() >= existing.maxLogFormat()
-                ? reported.with(existing.dataPath())
-                        .withServiceAddresses(existing.serviceAddresses())
-                        .with(existing.networks())
-                        .withAttached(existing.attached())
-                        .withSyncError(existing.syncError())
-                        .withVersion(existing.version())
-                : reported;
+        if (reported.maxLogFormat() < existing.maxLogFormat()) {
+            return reported;
+        }
+        if (reported.dataPath().isEmpty()) {
+            return reported.with(existing.dataPath())
+                    .withServiceAddresses(existing.serviceAddresses())
+                    .with(existing.networks())
+                    .withAttached(existing.attached())
+                    .withSyncError(existing.syncError())
+                    .withVersion(existing.version());
+        }
+        boolean bypassChosen =
+                existing.dataPath().filter(DataPath::bypassChosen).isPresent();
+        return reported.with(reported.dataPath().map(path -> path.withBypassChosen(bypassChosen)));
     }
 
     /**

@@ -272,12 +272,15 @@ public final class AgentSession {
     }
 
     private boolean sendWelcome() throws InterruptedException {
-        var cluster = publisher.state().settings().id();
+        var settings = publisher.state().settings();
+        Welcome welcome = Welcome.newBuilder()
+                .setClusterId(settings.id().map(id -> id.value()).orElse(""))
+                .setHeartbeatMillis(heartbeatInterval.current().toMillis())
+                .setNow(Nanos.of(Instant.now()))
+                .setFormats(settings.format())
+                .build();
         return send(ManagerMessage.newBuilder()
-                .setWelcome(Welcome.newBuilder()
-                        .setClusterId(cluster.map(id -> id.value()).orElse(""))
-                        .setHeartbeatMillis(heartbeatInterval.current().toMillis())
-                        .setNow(Nanos.of(Instant.now())))
+                .setWelcome(FieldFormats.withoutNewerFields(welcome, maxLogFormat))
                 .build());
     }
 

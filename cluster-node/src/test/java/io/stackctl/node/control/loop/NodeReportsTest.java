@@ -2,10 +2,14 @@ package io.stackctl.node.control.loop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor.JavaType;
 import io.stackctl.cluster.AttachedContainer;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterSettings;
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.DataPath;
+import io.stackctl.cluster.Feature;
 import io.stackctl.cluster.NetworkId;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeCondition;
@@ -16,11 +20,16 @@ import io.stackctl.fixtures.NodeBuilder;
 import io.stackctl.node.store.LogFormat;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.wire.ConditionReport;
+import io.stackctl.wire.FieldFormats;
 import io.stackctl.wire.NodeCodec;
+import io.stackctl.wire.proto.FieldFormatOptions;
+import io.stackctl.wire.proto.NodeDescriptionMessage;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** How the leader stores what an agent reports about its node. */
@@ -82,6 +91,34 @@ class NodeReportsTest {
         state = state.with(NodeReports.sessionStarted(state, NODE.id(), hello, "192.0.2.1", now));
 
         assertThat(state.nodes().get(NODE.id()).map(Node::description)).contains(full);
+    }
+
+    @Test
+    void aReconnectKeepsTheFieldsThatAreNewerThanTheHello() throws Exception {
+        var path = new DataPath("192.0.2.1", 1450).withBypassChosen(true);
+        var full =
+                NodeBuilder.withLogFormat(NODE, LogFormat.HIGHEST).description().with(Optional.of(path));
+        state = state.with(NodeReports.descriptionReported(state, NODE.id(), full, now));
+        var hello = NodeCodec.fromMessage(
+                FieldFormats.withoutNewerFields(NodeCodec.toMessage(full), Feature.MINIMUM_FORMAT));
+
+        state = state.with(NodeReports.sessionStarted(state, NODE.id(), hello, "192.0.2.1", now));
+
+        assertThat(state.nodes().get(NODE.id()).map(Node::description)).contains(full);
+    }
+
+    @Test
+    void theMergeOfAHelloKnowsEveryNewerField() {
+        assertThat(newerFields(NodeDescriptionMessage.getDescriptor())).containsExactly("bypass_chosen");
+    }
+
+    private static Stream<String> newerFields(Descriptor type) {
+        return type.getFields().stream().flatMap(field -> {
+            if (field.getOptions().getExtension(FieldFormatOptions.since) > Feature.MINIMUM_FORMAT) {
+                return Stream.of(field.getName());
+            }
+            return field.getJavaType() == JavaType.MESSAGE ? newerFields(field.getMessageType()) : Stream.empty();
+        });
     }
 
     private List<Change> changes(ConditionReport report) {
