@@ -7,7 +7,6 @@ import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.Task;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.StoredReference;
-import io.stackctl.text.ImageName;
 import java.util.List;
 import java.util.Optional;
 
@@ -31,9 +30,7 @@ public record TaskVersion(Optional<String> image, Optional<Long> revision) {
     }
 
     private static String image(ServiceSpec spec) {
-        String reference = StoredReference.withoutPrefix(spec.container().image());
-        ImageName name = ImageName.parse(reference);
-        return name.tag().isPresent() && !ImageName.isId(reference) ? name.withoutDigest() : reference;
+        return StoredReference.describe(spec.container().image());
     }
 
     private static Optional<Long> revision(Stack stack, SpecKey key) {

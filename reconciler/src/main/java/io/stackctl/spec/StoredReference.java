@@ -17,6 +17,8 @@ public final class StoredReference {
     /** Engines accept 255 characters, including the prefix. */
     private static final int MAX_NAME_LENGTH = 230;
 
+    private static final int SHOWN_DIGITS = 12;
+
     private static final String PART = "[a-z0-9]++(?:(?:\\.|__?+|-++)[a-z0-9]++)*+";
     private static final String NAME = "(" + PART + "(?:/" + PART + ")*+):(\\w[\\w.-]{0,127})";
     private static final Pattern REFERENCE = Pattern.compile(Pattern.quote(PREFIX) + NAME + "@sha256:([0-9a-f]{64})");
@@ -71,6 +73,26 @@ public final class StoredReference {
     /** Returns the reference for people, who did not write the prefix. It must not be used to find the image. */
     public static String withoutPrefix(String image) {
         return image.startsWith(PREFIX) ? image.substring(PREFIX.length()) : image;
+    }
+
+    /**
+     * Returns the short name of an image for reports. It has the start of the digest if the tag does not tell versions apart: for
+     * {@code latest}, and for stored images, whose builds usually share a tag.
+     */
+    public static String describe(String image) {
+        var name = ImageName.parse(withoutPrefix(image));
+        if (name.tag().isEmpty() || name.digest().isEmpty()) {
+            return withoutPrefix(image);
+        }
+        return image.startsWith(PREFIX) || name.tag().get().equals("latest")
+                ? name.withoutDigest() + "@" + shortDigest(name.digest().get())
+                : name.withoutDigest();
+    }
+
+    /** Shortens {@code sha256:HEX} to the twelve digits that Docker shows of an ID. */
+    public static String shortDigest(String digest) {
+        int start = digest.indexOf(':') + 1;
+        return digest.substring(start, Math.min(digest.length(), start + SHOWN_DIGITS));
     }
 
     /** Whether this is the name under which a node loaded a stored image into its engine. */

@@ -42,4 +42,19 @@ class StoredReferenceTest {
         assertThat(StoredReference.isEngineName("web:" + ID)).isFalse();
         assertThat(StoredReference.isEngineName("stackctl.internal/web:1")).isFalse();
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "stackctl.internal/web:latest@ID, web:latest@a1a1a1a1a1a1",
+        "stackctl.internal/web:1@ID, web:1@a1a1a1a1a1a1",
+        "example.com:5000/web:latest@ID, example.com:5000/web:latest@a1a1a1a1a1a1",
+        "web:1@ID, web:1",
+        "web:latest, web:latest",
+        "web@ID, web@ID",
+        "ID, ID"
+    })
+    void aDescriptionTellsBuildsApart(String image, String description) {
+        assertThat(StoredReference.describe(image.replace("ID", "sha256:" + ID)))
+                .isEqualTo(description.replace("ID", "sha256:" + ID));
+    }
 }

@@ -41,9 +41,20 @@ class ProjectImagesTest {
               "context show") echo desktop ;;
               "image inspect --format"*--platform=linux/amd64*) test -f amd64.tar && echo "1 linux/amd64" ;;
               "image inspect --format"*) echo "1 linux/arm64" ;;
-              "image inspect"*) echo '[{"Id": "sha256:1", "Descriptor": {}}]' ;;
+              "buildx build"*)
+                echo "the output of the build"
+                test ! -f broken || exit 3
+                for word; do case $word in --tag=stackctl.invalid/*) grep -c 'buildx build' calls > "${word##*:}" ;; esac; done ;;
+              "image inspect -- stackctl.invalid/"*) printf '[{"Id": "sha256:%s"}]' "$(cat "${4##*:}")" ;;
+              "image inspect"*)
+                for id; do :; done
+                case $id in sha256:*) ;; *) id=sha256:tagged ;; esac
+                architecture=arm64
+                case "$*" in *--platform=linux/amd64*) test -f amd64.tar || exit 1; architecture=amd64 ;; esac
+                printf '[{"Id": "%s", "Descriptor": {}, "Os": "linux", "Architecture": "%s"}]' "$id" "$architecture" ;;
               "image save --platform=linux/amd64"*) cat amd64.tar ;;
               "image save"*) cat arm64.tar ;;
+              push*) echo "latest: digest: sha256:$(printf %064d 7) size: 1" ;;
             esac
             """;
     private static final String PRIVATE = "services: {web: {image: 'private/web:1'}}";
@@ -94,14 +105,24 @@ class ProjectImagesTest {
 
     private CommandRun run(String command, String compose) throws IOException {
         var file = Files.writeString(directory.resolve("compose.yml"), compose);
-        var variables = Map.of("PATH", directory + ":/usr/bin:/bin", "TMPDIR", directory.toString());
+        var variables = Map.of(
+                "PATH",
+                directory + ":/usr/bin:/bin",
+                "TMPDIR",
+                directory.toString(),
+                "XDG_CACHE_HOME",
+                directory.toString());
         var line = Stream.concat(Stream.of(command.split(" ")), Stream.of("--project", "-c", file.toString(), "demo"));
         return CommandRun.withVariables(cluster, variables, line.toArray(String[]::new));
     }
 
     private List<String> builds() throws IOException {
+        return calls("buildx build");
+    }
+
+    private List<String> calls(String start) throws IOException {
         return Files.readAllLines(directory.resolve("calls")).stream()
-                .filter(call -> call.startsWith("buildx build"))
+                .filter(call -> call.startsWith(start))
                 .toList();
     }
 
@@ -186,7 +207,7 @@ class ProjectImagesTest {
         assertThat(diff.err()).contains("Service web is built with the builder desktop and without `pull`");
         assertThat(builds().getFirst()).contains("--pull").doesNotContain("--builder");
         assertThat(builds().getLast())
-                .contains("--builder=desktop", "docker-image://demo-base")
+                .contains("--builder=desktop", "docker-image://stackctl.invalid/base:1")
                 .doesNotContain("--pull");
     }
 
@@ -245,5 +266,77 @@ class ProjectImagesTest {
         storedImages.addImages(
                 ListedImage.newBuilder().setReference(spec.container().image()));
         assertThat(run("diff", PRIVATE).err()).isEqualTo("Image private/web:1 is already stored in the cluster\n");
+    }
+
+    @Test
+    void identicalBuildsRunOnceAndAreFollowedByTheirId() throws IOException {
+        var diff = run("diff", """
+                services:
+                  web: {build: {context: ., args: {TOKEN: a}}}
+                  worker: {build: {context: ., args: {TOKEN: a}, tags: ["extra:1"]}, depends_on: [web]}
+                  other: {build: {context: ., args: {TOKEN: b}}}
+                """);
+
+        assertThat(builds()).as(diff.err()).hasSize(2);
+        assertThat(calls("image tag")).hasSize(2).anyMatch(call -> call.matches(".* sha256:\\d demo-worker:latest"));
+        assertThat(calls("image save")).containsExactlyInAnyOrder("image save -- sha256:1", "image save -- sha256:2");
+        assertThat(calls("image rm"))
+                .singleElement()
+                .asString()
+                .contains("stackctl.invalid/")
+                .doesNotContain("demo-");
+        assertThat(lastRequest()).contains("stackctl.internal/demo-web:", "stackctl.internal/demo-worker:");
+    }
+
+    @Test
+    void aBuildIsRepeatedAfterThatOfADependencyWhichMayBeItsBase() throws IOException {
+        run("diff", """
+                services:
+                  a: {build: .}
+                  b: {build: {context: ., target: base}}
+                  c: {build: ., depends_on: [b]}
+                """);
+
+        assertThat(builds()).hasSize(3);
+    }
+
+    @Test
+    void anImageIsExportedOnceToLearnItsIdentity() throws IOException {
+        addPlatform("amd64");
+        lookupFails("pull access denied");
+        run("diff", PRIVATE);
+        var first = lastRequest();
+
+        run("diff", PRIVATE);
+        assertThat(calls("image save")).hasSize(1);
+        assertThat(lastRequest()).isEqualTo(first);
+
+        Files.write(directory.resolve("stackctl/image-digests"), new byte[] {-1, ' ', 0});
+        run("diff", PRIVATE);
+        assertThat(calls("image save")).hasSize(2);
+        assertThat(lastRequest()).isEqualTo(first);
+    }
+
+    @Test
+    void theOutputOfABuildIsPrintedOnRequestOrIfItFails() throws IOException {
+        var compose = "services: {web: {image: 'app:1', build: .}}";
+        var output = "the output of the build";
+        assertThat(run("diff", compose).err()).contains("Building app:1").doesNotContain(output);
+        assertThat(run("deploy --detach --push --progress plain", compose).err())
+                .containsOnlyOnce(output);
+
+        Files.writeString(directory.resolve("broken"), "");
+        for (var command :
+                List.of("diff", "deploy --detach --push --progress plain", "deploy --detach --push --quiet")) {
+            assertThat(run(command, compose).err()).containsOnlyOnce(output).contains("docker exited with code 3");
+        }
+    }
+
+    @Test
+    void aPushOfAnotherImageThanTheBuiltOneIsNotDeployed() throws IOException {
+        var deploy = run("deploy --detach --push", "services: {web: {image: 'app:1', build: .}}");
+
+        assertThat(deploy.code()).isEqualTo(1);
+        assertThat(deploy.err()).contains("another process gave the name app:1 to a different image");
     }
 }

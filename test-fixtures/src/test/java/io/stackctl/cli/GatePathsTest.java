@@ -84,7 +84,8 @@ class GatePathsTest {
         shop.write(
                 "docker",
                 "#!/bin/sh\necho \"$@\" >> " + calls + "\n[ \"$1\" = push ] && echo 'latest: digest: " + DIGEST
-                        + " size: 1'\nexit 0\n");
+                        + " size: 1'\n[ \"$2\" = inspect ] && echo '[{\"Id\": \"sha256:1\", \"RepoDigests\": [\"app@"
+                        + DIGEST + "\"]}]'\nexit 0\n");
         shop.write("calls", "");
         shop.write("Dockerfile", "FROM scratch\n");
         shop.write(
@@ -100,7 +101,7 @@ class GatePathsTest {
         assertThat(Files.readString(calls)).doesNotContain("push");
 
         shop.passes("--project --push -c @shop.yml --accept empty:API");
-        assertThat(Files.readString(calls)).contains("push app:latest");
+        assertThat(Files.readString(calls)).contains("push -- app:latest");
         shop.passes("--project --push -c @shop.yml");
     }
 

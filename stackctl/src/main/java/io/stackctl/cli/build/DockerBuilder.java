@@ -3,16 +3,14 @@ package io.stackctl.cli.build;
 import io.stackctl.cli.client.connection.HostAddress;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
+import io.stackctl.cli.framework.Interruption;
 import io.stackctl.cli.image.LocalEngine;
 import io.stackctl.compose.model.Build;
 import io.stackctl.compose.model.ComposeFile;
 import io.stackctl.compose.model.ImageReference;
 import io.stackctl.compose.model.Service;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.InputStreamReader;
 import java.lang.ProcessBuilder.Redirect;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -21,18 +19,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Builds and pushes images with {@code docker buildx}, or with {@code docker build} if that plugin is missing. */
 final class DockerBuilder {
     private static final Pattern PUSHED_DIGEST = Pattern.compile("digest: (sha256:[0-9a-f]{64})");
-    private static final Pattern TERMINAL_CODES = Pattern.compile("\\e\\[[0-9;]*[A-Za-z]|\\r");
     private static final Pattern ENGINE_DRIVER = Pattern.compile("(?m)^Driver:\\s+docker\\s*$");
-    private static final int CHUNK_CHARACTERS = 8 << 10;
-
-    /** How much of the end of docker's output is kept, for the digest and for errors in quiet mode. */
-    private static final int TAIL_CHARACTERS = 4 << 10;
 
     private final CommandContext context;
     private final ComposeFile file;
@@ -40,12 +34,21 @@ final class DockerBuilder {
     private final boolean quiet;
     private final LocalEngine engine;
     private final boolean buildx;
+    private final BuiltImages images;
+    private final List<Finished> finished = new ArrayList<>();
 
-    DockerBuilder(CommandContext context, ComposeFile file, List<BuildTarget> targets, boolean quiet)
+    /** Everything that docker is told about a build, apart from the names of its result. */
+    private record Inputs(String platform, List<String> options, Map<String, String> variables, String dockerfile) {}
+
+    private record Finished(Inputs inputs, String id, String image) {}
+
+    DockerBuilder(
+            CommandContext context, ComposeFile file, List<BuildTarget> targets, BuiltImages images, boolean quiet)
             throws InterruptedException {
         this.context = context;
         this.file = file;
         this.targets = targets;
+        this.images = images;
         this.quiet = quiet;
         this.engine = new LocalEngine(context.environment());
         this.buildx = hasBuildx(engine);
@@ -108,16 +111,72 @@ final class DockerBuilder {
         return engine.text(List.of(arguments));
     }
 
-    /** Builds the image into the user's engine, under {@link BuildTarget#localNames}. */
+    /**
+     * Builds the image into the user's engine, under {@link BuildTarget#localNames}, and records its ID in {@link BuiltImages}.
+     * Uses the result of an earlier build with the same inputs.
+     */
     void load(BuildTarget target) throws CommandException, InterruptedException {
         for (var platform : target.platforms().isEmpty() ? List.of("") : target.platforms()) {
-            var options = new ArrayList<>(buildx ? List.of("--load") : List.<String>of());
-            options.add("--tag=" + target.localName(platform));
+            var names = new ArrayList<>(List.of(target.localName(platform)));
             if (target.platforms().size() <= 1) {
-                target.build().tags().forEach(tag -> options.add("--tag=" + tag));
+                names.addAll(target.build().tags());
             }
-            build(target, platform, options);
+            try {
+                images.add(names.getFirst(), load(target, inputs(target, platform), names));
+            } catch (IOException problem) {
+                throw failure(target, "build", problem.getMessage());
+            }
         }
+    }
+
+    private String load(BuildTarget target, Inputs inputs, List<String> names)
+            throws CommandException, IOException, InterruptedException {
+        var same = reusable(target, inputs);
+        if (same.isPresent()) {
+            for (var name : names) {
+                engine.tag(same.get().id(), name);
+            }
+            printNotice("Image " + target.image() + " shares the build of "
+                    + same.get().image());
+            return same.get().id();
+        }
+        for (var service : baseImageServices(target.build())) {
+            var base = builtId(service, inputs.platform());
+            if (base.isPresent()) {
+                images.nameAsBase(base.get());
+            }
+        }
+        var privateName = images.newPrivateName();
+        var options = new ArrayList<>(buildx ? List.of("--load") : List.<String>of());
+        names.forEach(name -> options.add("--tag=" + name));
+        options.add("--tag=" + privateName);
+        build(target, inputs, options);
+        var id = engine.inspect(privateName).path("Id").asString("");
+        if (id.isEmpty()) {
+            throw new IOException("docker did not report an image ID");
+        }
+        finished.add(new Finished(inputs, id, target.image()));
+        return id;
+    }
+
+    /** A build is not reused if a dependency was built after it, because the Dockerfile may name that image in {@code FROM}. */
+    private Optional<Finished> reusable(BuildTarget target, Inputs inputs) {
+        var dependencies = target.service().dependsOn().stream()
+                .flatMap(dependency -> builtId(dependency.service().value(), inputs.platform()).stream())
+                .toList();
+        return finished.reversed().stream()
+                .filter(build -> build.inputs().equals(inputs) || dependencies.contains(build.id()))
+                .findFirst()
+                .filter(build -> build.inputs().equals(inputs));
+    }
+
+    private Inputs inputs(BuildTarget target, String platform) {
+        var arguments = new BuildArguments(target.build(), file.secrets(), service -> baseName(service, platform));
+        return new Inputs(
+                platform,
+                arguments.options(),
+                arguments.variables(),
+                target.build().inline().orElse(""));
     }
 
     /** Builds the image, pushes it to the registry that its name gives, and returns its digest there. */
@@ -126,15 +185,44 @@ final class DockerBuilder {
             return pushIndex(target);
         }
         load(target);
+        var id = images.id(target.image()).orElseThrow();
         for (var tag : target.build().tags()) {
-            run(target, "push", List.of("push", "--", tag), Map.of(), "");
+            var _ = push(target, id, tag);
         }
-        return PUSHED_DIGEST
-                .matcher(run(target, "push", List.of("push", target.image()), Map.of(), ""))
-                .results()
-                .reduce((_, last) -> last)
-                .orElseThrow(() -> failure(target, "push", "docker did not report a digest"))
-                .group(1);
+        return push(target, id, target.image());
+    }
+
+    /** Docker pushes only names, so this checks afterward that the name still referred to the image. */
+    private String push(BuildTarget target, String id, String name) throws CommandException, InterruptedException {
+        try {
+            engine.tag(id, name);
+            printNotice("Pushing " + name);
+            var digest = PUSHED_DIGEST
+                    .matcher(run(target, "push", List.of("push", "--", name), Map.of(), ""))
+                    .results()
+                    .reduce((_, last) -> last)
+                    .orElseThrow(() -> failure(target, "push", "docker did not report a digest"))
+                    .group(1);
+            if (!isKnownAs(id, digest)) {
+                throw failure(
+                        target,
+                        "push",
+                        "another process gave the name " + name
+                                + " to a different image during the push; deploy again");
+            }
+            return digest;
+        } catch (IOException problem) {
+            throw failure(target, "push", problem.getMessage());
+        }
+    }
+
+    /** The containerd image store uses the digest as the ID, and the classic store records it after a push. */
+    private boolean isKnownAs(String id, String digest) throws IOException, InterruptedException {
+        return id.equals(digest)
+                || engine.inspect(id)
+                        .path("RepoDigests")
+                        .valueStream()
+                        .anyMatch(known -> known.asString("").endsWith("@" + digest));
     }
 
     private String pushIndex(BuildTarget target) throws CommandException, InterruptedException {
@@ -151,7 +239,7 @@ final class DockerBuilder {
                 var options =
                         new ArrayList<>(List.of("--push", "--metadata-file=" + metadata, "--tag=" + target.image()));
                 target.build().tags().forEach(tag -> options.add("--tag=" + tag));
-                build(target, String.join(",", target.platforms()), options);
+                build(target, inputs(target, String.join(",", target.platforms())), options);
                 var digest = JsonMapper.shared()
                         .readTree(metadata)
                         .path("containerimage.digest")
@@ -169,30 +257,34 @@ final class DockerBuilder {
         }
     }
 
-    private void build(BuildTarget target, String platform, List<String> output)
+    private void build(BuildTarget target, Inputs inputs, List<String> output)
             throws CommandException, InterruptedException {
         var build = target.build();
-        var buildArguments = new BuildArguments(build, file.secrets(), service -> localName(service, platform));
+        var platform = inputs.platform();
         var arguments = new ArrayList<>(buildx ? List.of("buildx", "build", "--progress=plain") : List.of("build"));
         if (!platform.isEmpty()) {
             arguments.add("--platform=" + platform);
         }
         arguments.addAll(output);
-        arguments.addAll(buildArguments.options());
+        arguments.addAll(inputs.options());
         if (output.contains("--load") && !baseImageServices(build).isEmpty()) {
             useEngineImages(target, arguments);
         }
-        var variables = new HashMap<>(buildArguments.variables());
+        var variables = new HashMap<>(inputs.variables());
         // Attestations contain the build time, and would give every build a new digest. Disable them with an
         // environment variable, because older buildx versions lack the command-line option.
         variables.put("BUILDX_NO_DEFAULT_ATTESTATIONS", "1");
         if (!buildx && (!build.secrets().isEmpty() || !build.options().ssh().isEmpty())) {
             variables.put("DOCKER_BUILDKIT", "1");
         }
+        printNotice("Building " + target.image() + (platform.isEmpty() ? "" : " for " + platform));
+        run(target, "build", arguments, variables, inputs.dockerfile());
+    }
+
+    private void printNotice(String text) {
         if (!quiet) {
-            context.printNotice("Building " + target.image() + (platform.isEmpty() ? "" : " for " + platform));
+            context.printNotice(text);
         }
-        run(target, "build", arguments, variables, build.inline().orElse(""));
     }
 
     /** Changes the options that would look for the image of another service in a registry. */
@@ -210,14 +302,22 @@ final class DockerBuilder {
         if (arguments.remove("--pull")) {
             changes.add("without `pull`");
         }
-        if (!changes.isEmpty() && !quiet) {
-            context.printNotice("Service " + target.service().name() + " is built " + String.join(" and ", changes)
+        if (!changes.isEmpty()) {
+            printNotice("Service " + target.service().name() + " is built " + String.join(" and ", changes)
                     + ", because it needs another service's image from the local Docker Engine");
         }
     }
 
-    private String localName(String service, String platform) {
-        return target(service).map(target -> target.localName(platform)).orElse(service);
+    private Optional<String> builtId(String service, String platform) {
+        return target(service).flatMap(target -> images.id(target.localName(platform)));
+    }
+
+    /** An image that this command did not build into the engine keeps its usual name. */
+    private String baseName(String service, String platform) {
+        return builtId(service, platform)
+                .map(BuiltImages::baseName)
+                .or(() -> target(service).map(target -> target.localName(platform)))
+                .orElse(service);
     }
 
     private Optional<BuildTarget> target(String service) {
@@ -230,7 +330,7 @@ final class DockerBuilder {
                 .findFirst();
     }
 
-    /** Copies docker's output to stderr, and returns its tail. There is no time limit, because builds have none. */
+    /** Runs docker, and returns the end of its output. There is no time limit, because builds have none. */
     private String run(
             BuildTarget target, String verb, List<String> arguments, Map<String, String> variables, String input)
             throws CommandException, InterruptedException {
@@ -242,14 +342,13 @@ final class DockerBuilder {
         } catch (IOException _) {
             throw failure(target, verb, "cannot run docker; install the Docker CLI on this host" + remoteEngineHint());
         }
-        try {
-            var tail = forward(process.getInputStream());
+        try (var _ = new Interruption(process::destroy)) {
+            var output = new BuildOutput(context, quiet);
+            var tail = output.read(process.getInputStream());
             int code = process.waitFor();
             if (code != 0) {
                 throw failure(
-                        target,
-                        verb,
-                        "docker exited with code " + code + (quiet ? "\n" + tail.strip() : "") + remoteEngineHint());
+                        target, verb, "docker exited with code " + code + output.explainFailure() + remoteEngineHint());
             }
             return tail;
         } catch (IOException problem) {
@@ -269,27 +368,7 @@ final class DockerBuilder {
                 + (context.host() instanceof HostAddress.Ssh ssh ? ssh.toString() : "ssh://USER@HOST");
     }
 
-    private String forward(InputStream output) throws IOException {
-        var tail = new StringBuilder();
-        var reader = new InputStreamReader(output, StandardCharsets.UTF_8);
-        var chunk = new char[CHUNK_CHARACTERS];
-        for (int count = reader.read(chunk); count >= 0; count = reader.read(chunk)) {
-            tail.append(chunk, 0, count).delete(0, Math.max(0, tail.length() - TAIL_CHARACTERS));
-            if (!quiet) {
-                // The legacy builder colors its output and redraws lines, so strip those control codes; the terminal's
-                // stream would print them escaped.
-                context.terminal()
-                        .err()
-                        .print(TERMINAL_CODES
-                                .matcher(new String(chunk, 0, count))
-                                .replaceAll(""));
-                context.terminal().err().flush();
-            }
-        }
-        return tail.toString();
-    }
-
-    private static CommandException failure(BuildTarget target, String verb, String reason) {
+    private static CommandException failure(BuildTarget target, String verb, @Nullable String reason) {
         return CommandException.error(target.build().span() + ": cannot " + verb + " the image of service "
                 + target.service().name() + ": " + reason);
     }

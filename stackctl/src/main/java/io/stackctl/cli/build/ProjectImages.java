@@ -105,12 +105,15 @@ public final class ProjectImages {
         if (!targets.isEmpty() || !uploads.isEmpty()) {
             context.useDockerEngine();
         }
-        var built = targets.isEmpty() ? request : build(file, targets, request);
-        if (shouldUpload && (!preflight.isConclusive() || request.settings().needsFinalImages())) {
-            var _ = preflight.check(pinWithoutUpload(built, uploads));
+        try (var images = new BuiltImages(new LocalEngine(context.environment()))) {
+            var built = targets.isEmpty() ? request : build(file, targets, images, request);
+            uploads.replaceAll(upload -> upload.byId(images));
+            if (shouldUpload && (!preflight.isConclusive() || request.settings().needsFinalImages())) {
+                var _ = preflight.check(pinWithoutUpload(built, uploads));
+            }
+            // Uploads come last, because managers delete an uploaded image if no deploy uses it soon.
+            return uploads.isEmpty() ? built : deliver(built, uploads, reasons, preflight.deployedServices(request));
         }
-        // Uploads come last, because managers delete an uploaded image if no deploy uses it soon.
-        return uploads.isEmpty() ? built : deliver(built, uploads, reasons, preflight.deployedServices(request));
     }
 
     /** The plan if every build gives a new image. Empty if no image goes to a registry, or the managers cannot plan now. */
@@ -139,7 +142,14 @@ public final class ProjectImages {
     }
 
     /** The arguments for uploading an image from the local Docker Engine with {@link ImagePush}. */
-    private record Upload(String image, List<String> local, NodePlatforms nodes) {}
+    private record Upload(String image, List<String> local, NodePlatforms nodes) {
+        Upload byId(BuiltImages built) {
+            return new Upload(
+                    image,
+                    local.stream().map(name -> built.id(name).orElse(name)).toList(),
+                    nodes);
+        }
+    }
 
     private void printNotice(String notice) {
         if (!quiet) {
@@ -152,9 +162,10 @@ public final class ProjectImages {
     }
 
     /** Builds every image, and pins those that go to a registry. */
-    private Requests.Deploy build(ComposeFile file, List<BuildTarget> targets, Requests.Deploy request)
+    private Requests.Deploy build(
+            ComposeFile file, List<BuildTarget> targets, BuiltImages images, Requests.Deploy request)
             throws CommandException, InterruptedException {
-        var builder = new DockerBuilder(context, file, targets, quiet);
+        var builder = new DockerBuilder(context, file, targets, images, quiet);
         builder.checkBaseImages(this::isPushed);
         var pinned = request;
         for (var target : targets) {

@@ -6,6 +6,7 @@ import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.client.connection.Limits;
 import io.stackctl.cli.client.state.ImageState;
 import io.stackctl.wire.ImageConfig;
+import io.stackctl.wire.proto.BlobMessage;
 import io.stackctl.wire.proto.FindBlobsRequest;
 import io.stackctl.wire.proto.ImagesGrpc;
 import io.stackctl.wire.proto.ListImagesRequest;
@@ -57,6 +58,17 @@ public final class ImageClient {
     /** Uploads what the cluster lacks, and returns once a majority of managers has the image. */
     public UploadResult push(Upload upload, Source source) throws ClusterException, IOException, InterruptedException {
         return new ImageUpload(channel, upload, source).run();
+    }
+
+    /** Returns the blobs that no manager has now. */
+    public List<String> missing(String stack, List<String> digests) throws ClusterException, InterruptedException {
+        var request = FindBlobsRequest.newBuilder()
+                .setStack(stack)
+                .addAllDigests(digests.stream().distinct().toList())
+                .build();
+        return Calls.once(() -> stub(channel).findBlobs(request)).getMissingList().stream()
+                .map(BlobMessage::getDigest)
+                .toList();
     }
 
     /** Fails if the cluster cannot store images, or the caller may not upload any for the stack. */

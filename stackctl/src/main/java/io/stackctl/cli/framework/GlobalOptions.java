@@ -26,6 +26,8 @@ public final class GlobalOptions {
     /** Whether stderr must carry no notice of the cluster. */
     volatile boolean quiet;
 
+    private volatile boolean plainProgress;
+
     private final AtomicBoolean clusterNamed = new AtomicBoolean();
     private final Set<String> emptyOptions = new HashSet<>();
 
@@ -77,9 +79,17 @@ public final class GlobalOptions {
                         && (value.equalsIgnoreCase("quiet") || value.equalsIgnoreCase("json")))) {
             quiet = true;
         }
+        if (names.contains("--progress")) {
+            plainProgress = value.equalsIgnoreCase("plain");
+        }
         if (value.isEmpty()) {
             emptyOptions.addAll(names);
         }
+    }
+
+    /** Whether the user asked for the complete output of builds, which {@code --progress plain} means in Docker too. */
+    public boolean printsBuildOutput() {
+        return plainProgress;
     }
 
     /** Returns true at most once, however many changes the command makes. */

@@ -37,7 +37,7 @@ public final class ImagePush {
             CommandContext context, String name, List<String> localImages, NodePlatforms nodes)
             throws CommandException, InterruptedException {
         try (var progress = new TransferLine(context, true);
-                var blobs = new LocalBlobs(name, progress)) {
+                var blobs = new LocalBlobs(name, progress, LocalImage.Needs.NOTHING)) {
             return read(context, name, localImages, nodes, blobs);
         } catch (IOException | DecodeException failure) {
             throw unreadable(name, failure);
@@ -66,7 +66,7 @@ public final class ImagePush {
     private Sent send(String stack, String name, List<String> localImages, NodePlatforms nodes, boolean tag)
             throws CommandException, ClusterException, InterruptedException {
         try (var progress = new TransferLine(context, quiet);
-                var blobs = new LocalBlobs(name, progress)) {
+                var blobs = new LocalBlobs(name, progress, layers -> missing(stack, layers))) {
             var image = read(context, name, localImages, nodes, blobs);
             if (!nodes.canRun(image.platforms())) {
                 progress.printNotice("warning: image " + name + " " + nodes.mismatch(image.platforms())
@@ -89,6 +89,15 @@ public final class ImagePush {
             return new Sent(new PushedImage(uploaded.reference(), image.platforms()), uploaded.layers(), summary);
         } catch (IOException | DecodeException failure) {
             throw unreadable(name, failure);
+        }
+    }
+
+    private List<String> missing(String stack, List<String> layers) throws InterruptedException {
+        try {
+            return layers.isEmpty() ? layers : client.images().missing(stack, layers);
+        } catch (ClusterException _) {
+            // The upload asks again, and reports the failure.
+            return layers;
         }
     }
 

@@ -3,6 +3,7 @@ package io.stackctl.cli.image;
 import io.stackctl.cli.client.ImageClient;
 import io.stackctl.cli.transfer.TransferLine;
 import io.stackctl.spec.Platform;
+import io.stackctl.text.ImageName;
 import io.stackctl.wire.ImageConfig;
 import java.io.Closeable;
 import java.io.IOException;
@@ -19,6 +20,7 @@ import java.util.Map;
 final class LocalBlobs implements ImageClient.Source, Closeable {
     private final String name;
     private final TransferLine progress;
+    private final LocalImage.Needs needs;
     private final List<LocalImage> images = new ArrayList<>();
     private final List<ImageConfig> configs = new ArrayList<>();
     private final Map<String, LocalImage> imagesByDigest = new HashMap<>();
@@ -27,14 +29,16 @@ final class LocalBlobs implements ImageClient.Source, Closeable {
     private long bytesRead;
     private boolean replicating;
 
-    LocalBlobs(String name, TransferLine progress) {
+    LocalBlobs(String name, TransferLine progress, LocalImage.Needs needs) {
+        this.needs = needs;
         this.name = name;
         this.progress = progress;
     }
 
     void add(LocalEngine engine, String localName, NodePlatforms nodes) throws IOException, InterruptedException {
         int firstNew = images.size();
-        LocalImage.find(engine, localName, nodes, progress, images);
+        var reader = new LocalImage.Reader(engine, ImageName.isId(localName) ? name : localName, progress, needs);
+        LocalImage.find(reader, localName, nodes, images);
         var platforms = new HashSet<Platform>();
         for (var image : images.subList(firstNew, images.size())) {
             var config = image.config();
@@ -57,7 +61,10 @@ final class LocalBlobs implements ImageClient.Source, Closeable {
         totalBytes = 0;
         bytesRead = 0;
         for (var digest : digests) {
-            var saved = find(imagesByDigest, digest).savedImage();
+            var image = find(imagesByDigest, digest);
+            var saved = image.savedImage(digests.stream()
+                    .filter(other -> image.equals(imagesByDigest.get(other)))
+                    .toList());
             prepared.put(digest, saved);
             totalBytes += saved.size(digest);
         }

@@ -14,6 +14,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeoutException;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Runs the docker CLI, which knows how to reach the user's engine through contexts, TLS and SSH. */
 public record LocalEngine(Map<String, String> environment) {
@@ -50,6 +53,26 @@ public record LocalEngine(Map<String, String> environment) {
             throw new Failed(result.code(), result.errors());
         }
         return result.output().text();
+    }
+
+    /** Returns what the engine knows about an image, given its name or ID. */
+    public JsonNode inspect(String image) throws IOException, InterruptedException {
+        return inspect(image, List.of());
+    }
+
+    JsonNode inspect(String image, List<String> options) throws IOException, InterruptedException {
+        var arguments = new ArrayList<>(List.of("image", "inspect"));
+        arguments.addAll(options);
+        arguments.addAll(List.of("--", image));
+        try {
+            return JsonMapper.shared().readTree(text(arguments)).path(0);
+        } catch (JacksonException invalid) {
+            throw new IOException("docker image inspect did not return valid JSON", invalid);
+        }
+    }
+
+    public void tag(String id, String name) throws IOException, InterruptedException {
+        text(List.of("image", "tag", "--", id, name));
     }
 
     /** Streams the output. There is no time limit, because an image can have any size. */

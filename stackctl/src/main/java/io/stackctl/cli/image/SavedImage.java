@@ -14,7 +14,10 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongConsumer;
+import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarFile;
@@ -27,6 +30,9 @@ import tools.jackson.databind.json.JsonMapper;
  * version and image store writes.
  */
 final class SavedImage implements Closeable {
+    /** The second form is that of engines before version 25. */
+    private static final Pattern BLOB_PATH = Pattern.compile("blobs/sha256/([0-9a-f]{64})|([0-9a-f]{64})/layer\\.tar");
+
     private static final int BUFFER_SIZE = 64 << 10;
     private static final byte[] GZIP_MAGIC = {0x1f, (byte) 0x8b};
     private static final byte[] ZSTD_MAGIC = {0x28, (byte) 0xb5, 0x2f, (byte) 0xfd};
@@ -35,8 +41,15 @@ final class SavedImage implements Closeable {
     private final Map<String, TarArchiveEntry> files = new HashMap<>();
     private final Map<String, TarArchiveEntry> blobs = new HashMap<>();
     private final ImageConfig config;
+    private final Set<String> omitted;
 
     SavedImage(SeekableByteChannel file) throws IOException {
+        this(file, Set.of());
+    }
+
+    /** {@code omitted} has the paths of the files whose content {@link SparseCopy} left out. */
+    SavedImage(SeekableByteChannel file, Set<String> omitted) throws IOException {
+        this.omitted = omitted;
         archive = readHeaders(file);
         archive.getEntries().forEach(entry -> files.put(entry.getName(), entry));
         try {
@@ -73,6 +86,27 @@ final class SavedImage implements Closeable {
 
     ImageConfig config() {
         return config;
+    }
+
+    /** Returns the digest in a blob's path. It is derived from the content, but may differ from the digest that a config lists. */
+    static Optional<String> digestInPath(String path) {
+        var match = BLOB_PATH.matcher(path);
+        return match.matches()
+                ? Optional.ofNullable(match.group(1)).or(() -> Optional.of(match.group(2)))
+                : Optional.empty();
+    }
+
+    /** Returns the digests of the uncompressed layers, by their {@link #digestInPath}, where the two differ. */
+    Map<String, String> uncompressedDigests() {
+        var digests = new HashMap<String, String>();
+        blobs.forEach((digest, entry) -> digestInPath(entry.getName())
+                .filter(stored -> !stored.equals(digest))
+                .ifPresent(stored -> digests.put(stored, digest)));
+        return digests;
+    }
+
+    boolean omits(String digest) throws IOException {
+        return omitted.contains(blob(digest).getName());
     }
 
     /** Returns the size of a blob in the archive, where it may be compressed. */

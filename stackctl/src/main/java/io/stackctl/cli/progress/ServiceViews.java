@@ -23,6 +23,7 @@ import io.stackctl.rollout.IgnoredFailures;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.Rollout;
 import io.stackctl.spec.ServiceSpec.Dependencies.Condition;
+import io.stackctl.spec.StoredReference;
 import io.stackctl.spec.project.ProjectLifecycle;
 import io.stackctl.text.ImageName;
 import io.stackctl.view.StackPhase;
@@ -446,9 +447,13 @@ final class ServiceViews {
         return shortImage(before, after) + " -> " + shortImage(after, before);
     }
 
-    /** Returns only the tag if the repository name is unchanged. */
+    /** Returns only the tag if the repository name is unchanged, and only the digest if the tag is unchanged too. */
     private static String shortImage(String image, String other) {
         var name = ImageName.parse(image);
+        if (name.digest().isPresent()
+                && name.withoutDigest().equals(ImageName.parse(other).withoutDigest())) {
+            return StoredReference.shortDigest(name.digest().get());
+        }
         return name.tag().filter(_ -> other.startsWith(name.repository() + ":")).orElseGet(name::withoutDigest);
     }
 

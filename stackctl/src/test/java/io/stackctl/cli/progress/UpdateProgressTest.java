@@ -270,7 +270,7 @@ class UpdateProgressTest {
         var report = ReleaseReport.afterTimeout(ReleaseFacts.of(status, Optional.empty(), new TreeMap<>()));
 
         assertThat(String.join("\n", ReportBlock.lines(report, List.of())))
-                .contains("on web:2")
+                .contains("on web:2@bbbbbbbbbbbb")
                 .doesNotContain("stackctl.internal");
     }
 

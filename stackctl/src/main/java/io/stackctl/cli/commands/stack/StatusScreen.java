@@ -227,8 +227,8 @@ record StatusScreen(StackReport report, List<LockHolder> locks, OptionalInt widt
                 .put("Verdict", verdict(service))
                 .put(
                         "Image",
-                        TerminalText.singleLine(Cells.withoutDigestIfTagged(StoredReference.withoutPrefix(
-                                service.spec().container().image()))))
+                        TerminalText.singleLine(StoredReference.describe(
+                                service.spec().container().image())))
                 .row();
     }
 
