@@ -7,6 +7,7 @@ import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.ListeningPorts;
 import io.stackctl.port.TargetPorts;
+import io.stackctl.spec.Namespace;
 import io.stackctl.spec.PortSpec;
 import io.stackctl.spec.Rollout;
 import io.stackctl.spec.ServiceSpec;
@@ -55,10 +56,30 @@ record PortLoss(int port, boolean published, Optional<String> address, boolean c
             boolean wasPublished = publishes(earlier, port) || ownerHasDropped(state, service, port);
             if (unreachable || !isReplacedHarmlessly(port, wasPublished, before, now)) {
                 // Whoever stops publishing a port has said that clients no longer need it.
-                losses.add(of(now, port, false, unreachable && mayFail && !publishes(earlier, port)));
+                boolean cutsOff = unreachable && mayFail && !publishes(earlier, port);
+                losses.add(
+                        of(now, port, false, cutsOff && (keepsServing(previous, spec) || hasClients(state, service))));
             }
         }
         return losses;
+    }
+
+    /** Whether a failure would keep the previous task, which serves any clients that the specs do not show. */
+    private static boolean keepsServing(Task previous, ServiceSpec spec) {
+        return previous.occupiesSlot() && spec.update().order() == Rollout.Order.START_FIRST;
+    }
+
+    /** Services that share a network namespace also share their clients. */
+    private static boolean hasClients(ClusterState state, Service service) {
+        Optional<String> namespace = Namespace.of(state.spec(service));
+        List<ServiceSpec> stack = state.services()
+                .values()
+                .filter(other -> !other.removing())
+                .map(state::spec)
+                .filter(other -> Namespace.of(other).equals(namespace))
+                .toList();
+        return Stream.concat(Stream.of(service), NetworkSidecars.partners(state, service).stream())
+                .anyMatch(member -> ServiceClients.exist(state.spec(member), /* listens= */ true, stack));
     }
 
     /** The ports that remain reachable, but no longer on every network. The lost network may have had no client. */

@@ -76,6 +76,7 @@ public final class ListenerGuarantees {
 
     private void checkCutOff(ListenerEdit edit, ObservedRollout deploy, boolean reachable) {
         if (!deploy.converged()) {
+            Violation.unless(!isWorkerThatHidesItsPort(edit), "the release of a service without known clients fails");
             coverage.count("cut off and failed");
             return;
         }
@@ -92,11 +93,32 @@ public final class ListenerGuarantees {
         coverage.count("cut off and warned");
     }
 
-    /** A published port has closed, or the only listener has become unreachable on the same port. */
+    /**
+     * A published port has closed. Or the only listener has become unreachable on the same port, and the service has
+     * known clients or an old task to keep.
+     */
     private static boolean isConclusive(ListenerEdit edit) {
-        boolean unreachable = edit.fate() == Fate.LOOPBACK || edit.fate() == Fate.IPV6_ONLY;
         boolean anotherRemains = edit.extra().isReachable() && !edit.dropsExtra();
-        return edit.published() || (unreachable && !anotherRemains);
+        boolean keepsOldTask = startsFirst(edit) && edit.loss().isEmpty();
+        return edit.published()
+                || (becomesUnreachable(edit) && !anotherRemains && (hasKnownClients(edit) || keepsOldTask));
+    }
+
+    private static boolean isWorkerThatHidesItsPort(ListenerEdit edit) {
+        return becomesUnreachable(edit) && !hasKnownClients(edit) && !startsFirst(edit);
+    }
+
+    private static boolean becomesUnreachable(ListenerEdit edit) {
+        return edit.fate() == Fate.LOOPBACK || edit.fate() == Fate.IPV6_ONLY;
+    }
+
+    /** A sidecar depends on the service. Nothing in the specs shows a client that only calls the service by name. */
+    private static boolean hasKnownClients(ListenerEdit edit) {
+        return !edit.service(true).ports().isEmpty() || edit.layout() != Layout.OWN_NAMESPACE;
+    }
+
+    private static boolean startsFirst(ListenerEdit edit) {
+        return edit.service(true).update().order() == Rollout.Order.START_FIRST;
     }
 
     private static Duration neededTime(ListenerEdit edit, ObservedRollout deploy) {

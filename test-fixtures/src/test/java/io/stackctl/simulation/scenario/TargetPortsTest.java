@@ -48,6 +48,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -72,6 +73,7 @@ class TargetPortsTest {
     private Optional<List<String>> healthTest = Optional.empty();
     private Rollout.Order order = Rollout.Order.START_FIRST;
     private int replicas = 2;
+    private boolean routedByProxy;
     private OnFailure onFailure = OnFailure.PAUSE;
 
     TargetPortsTest() {
@@ -205,8 +207,30 @@ class TargetPortsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"START_FIRST, 2", "STOP_FIRST, 2", "STOP_FIRST, 1"})
-    void aReleaseOnLoopbackIsRolledBack(Rollout.Order updateOrder, int count) {
+    @CsvSource({"1, false", "1, true", "2, false", "2, true"})
+    void aWorkerThatStopsFirstMayMoveItsPortToLoopback(int count, boolean withHealthCheck) {
+        healthTest = withHealthCheck ? Optional.of(PASSING_TEST) : Optional.empty();
+        order = Rollout.Order.STOP_FIRST;
+        replicas = count;
+        apply(OLD);
+        replicas = count + 1;
+
+        assertThat(apply("listens-on:loopback80")).isEqualTo(Progress.SETTLED);
+        assertThat(serving()).hasSize(replicas);
+        assertThat(warnings()).isNotEmpty().allMatch(text -> text.contains("port 80 except on the loopback interface"));
+    }
+
+    @Test
+    void aServiceWithAnotherPublishedPortMayNotMoveItsOnlyListenerToLoopback() {
+        order = Rollout.Order.STOP_FIRST;
+        apply(OLD, port(53, 53, Protocol.UDP));
+        assertThat(apply("listens-on:loopback80", port(53, 53, Protocol.UDP))).isInstanceOf(Progress.Paused.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"START_FIRST, 2, false", "START_FIRST, 2, true", "STOP_FIRST, 2, true", "STOP_FIRST, 1, true"})
+    void aReleaseOnLoopbackIsRolledBack(Rollout.Order updateOrder, int count, boolean withClients) {
+        routedByProxy = withClients;
         onFailure = OnFailure.ROLLBACK;
         order = updateOrder;
         replicas = count;
@@ -440,7 +464,14 @@ class TargetPortsTest {
                             .build())
                     .build();
         }
-        ServiceSpec spec = ServiceSpecCopy.of(unpublished).ports(List.of(ports)).build();
+        var labels = new TreeMap<>(unpublished.labels());
+        if (routedByProxy) {
+            labels.put("traefik.enable", "true");
+        }
+        ServiceSpec spec = ServiceSpecCopy.of(unpublished)
+                .ports(List.of(ports))
+                .labels(labels)
+                .build();
         Optional<?> reply = world.service("web").isPresent()
                 ? handlers.query(handlers.update(service(), spec, false))
                 : handlers.query(handlers.create(spec, false));
