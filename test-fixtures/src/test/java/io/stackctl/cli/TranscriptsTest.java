@@ -212,7 +212,8 @@ class TranscriptsTest {
         String deploy = deploy(4, withMigration(2, "broken"));
         world.settle(Duration.ofMinutes(30));
 
-        assertThat(deploy + run(4, List.of("status", "shop")))
+        // The announcement comes before the migration, and says what would happen if it worked.
+        assertThat(deploy.replaceAll(".*! downtime: .*\n", "") + run(4, List.of("status", "shop")))
                 .contains("Serving:  web 1 of 1")
                 .doesNotContainIgnoringCase("down");
     }

@@ -7,6 +7,7 @@ import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.SpecVersion;
 import io.stackctl.cluster.Task;
+import io.stackctl.outage.Downtime;
 import io.stackctl.plan.DataLoss;
 import io.stackctl.plan.PlanStep;
 import io.stackctl.report.ServiceState;
@@ -103,7 +104,8 @@ public final class ResponseMessages {
                 steps(reply.getStepsList()),
                 List.copyOf(reply.getWarningsList()),
                 List.copyOf(reply.getUncheckedList()),
-                List.copyOf(losses));
+                List.copyOf(losses),
+                reply.hasDowntime() ? DowntimeCodec.read(reply.getDowntime()) : Downtime.NONE);
     }
 
     static Responses.RollbackResult rollbackResult(DeployReply reply) throws DecodeException {

@@ -30,6 +30,7 @@ public final class Responses {
      *
      * @param stackRevision 0 if nothing changed and the stack has no revision yet
      * @param uncheckedServices services whose registry could not be checked for a newer image
+     * @param downtime none if the deploy needed no rehearsal, or if the manager is too old for one
      */
     public record DeployResult(
             Revision revision,
@@ -38,7 +39,8 @@ public final class Responses {
             List<PlanStep> steps,
             List<String> warnings,
             List<String> uncheckedServices,
-            List<DataLoss> dataLoss) {
+            List<DataLoss> dataLoss,
+            Downtime downtime) {
         public Expectation expectation() {
             return new Expectation(
                     revision, stackRevision, changed, steps, uncheckedServices, false, changed && steps.isEmpty());

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cli.client.Responses.DeployResult;
 import io.stackctl.cluster.Revision;
+import io.stackctl.outage.Downtime;
 import io.stackctl.report.Expectation;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -23,6 +24,7 @@ class ExpectationTest {
     }
 
     private static Expectation withoutSteps(boolean changed) {
-        return new DeployResult(new Revision(7), 2, changed, List.of(), List.of(), List.of(), List.of()).expectation();
+        return new DeployResult(new Revision(7), 2, changed, List.of(), List.of(), List.of(), List.of(), Downtime.NONE)
+                .expectation();
     }
 }

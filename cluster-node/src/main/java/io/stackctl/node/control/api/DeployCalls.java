@@ -68,7 +68,7 @@ final class DeployCalls {
                         discovered.wrap(deploy),
                         request -> Replies.await(loop.submit(new QuarantineRetry<>(request, stack.name()))));
         var reply = DeployReplies.reply(deployed, stack.name(), decoded.unchecked(), publisher.state());
-        return reply.toBuilder()
+        return DeployReplies.withDowntime(reply, deployed, rehearsals).toBuilder()
                 .clearDataLoss()
                 .addAllDataLoss(volumes.withoutEmptyVolumes(reply.getDataLossList(), before))
                 .addAllWarnings(portWarnings)

@@ -64,6 +64,18 @@ final class DeployReplies {
         return reply.build();
     }
 
+    /** Adds the downtime of a deploy. It is committed already, so its rehearsal does not delay the rollout. */
+    static DeployReply withDowntime(DeployReply reply, StackRequests.Deployed begun, PlanRehearsals rehearsals)
+            throws InterruptedException {
+        if (!reply.getChanged() || begun.plan().isEmpty()) {
+            return reply;
+        }
+        return rehearsals
+                .downtimeOfDeploy(begun.before().orElseThrow(), begun.plan().get())
+                .map(downtime -> reply.toBuilder().setDowntime(downtime).build())
+                .orElse(reply);
+    }
+
     /** The rollback is committed already, so its rehearsal runs beside it. */
     static DeployReply ofRollback(
             StackRequests.Deployed begun, String stack, ClusterState after, PlanRehearsals rehearsals)

@@ -13,8 +13,10 @@ import io.stackctl.rehearsal.RehearsedPlan;
 import io.stackctl.wire.DowntimeCodec;
 import io.stackctl.wire.ForecastCodec;
 import io.stackctl.wire.PlanCodec;
+import io.stackctl.wire.proto.DowntimeMessage;
 import io.stackctl.wire.proto.PlanMessage;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
@@ -31,15 +33,18 @@ final class PlanRehearsals {
 
     private static final Duration MAX_WAIT = Duration.ofSeconds(5);
 
-    /** The reply to a rollback waits for the rehearsal, and its user is in a hurry. */
-    private static final Duration MAX_WAIT_OF_ROLLBACK = Duration.ofMillis(500);
+    /** The reply to a deploy or a rollback that has begun waits for the rehearsal. */
+    private static final Duration MAX_WAIT_ONCE_BEGUN = Duration.ofMillis(500);
+
+    /** Every deploy pays for its rehearsal, so a long rollout is rehearsed only in part. */
+    private static final long WORK_LIMIT_OF_DEPLOY = Rehearsal.WORK_LIMIT / 8;
 
     private final Semaphore turns = new Semaphore(MAX_CONCURRENT, true);
     private final BiFunction<ClusterState, StackPlan, PlanMessage> rehearsal;
     private final Duration maxWait;
 
     PlanRehearsals() {
-        this((state, plan) -> rehearse(state, plan, true), MAX_WAIT);
+        this((state, plan) -> rehearse(state, plan, Rehearsal.WORK_LIMIT, true), MAX_WAIT);
     }
 
     PlanRehearsals(BiFunction<ClusterState, StackPlan, PlanMessage> rehearsal, Duration maxWait) {
@@ -54,7 +59,27 @@ final class PlanRehearsals {
 
     /** Describes a rollback that has begun from {@code before}. It is too late for advice, so none is rehearsed. */
     PlanMessage describeRollback(ClusterState before, StackPlan plan) throws InterruptedException {
-        return describe(before, plan, (state, begun) -> rehearse(state, begun, false), MAX_WAIT_OF_ROLLBACK);
+        return describe(
+                before,
+                plan,
+                (state, begun) -> rehearse(state, begun, Rehearsal.WORK_LIMIT, false),
+                MAX_WAIT_ONCE_BEGUN);
+    }
+
+    /**
+     * Returns the downtime of a deploy that has begun from {@code before}, with advice for the next one. Empty if the
+     * deploy only creates objects, which needs no rehearsal.
+     */
+    Optional<DowntimeMessage> downtimeOfDeploy(ClusterState before, StackPlan plan) throws InterruptedException {
+        if (plan.steps().stream().allMatch(step -> step instanceof PlanStep.Create || step instanceof PlanStep.Keep)) {
+            return Optional.empty();
+        }
+        return Optional.of(describe(
+                        before,
+                        plan,
+                        (state, begun) -> rehearse(state, begun, WORK_LIMIT_OF_DEPLOY, true),
+                        MAX_WAIT_ONCE_BEGUN)
+                .getDowntime());
     }
 
     private PlanMessage describe(
@@ -82,10 +107,10 @@ final class PlanRehearsals {
 
     @SuppressWarnings(
             "ThreadPriorityCheck") // Virtual threads are not preempted, and agent sessions share the carriers.
-    private static PlanMessage rehearse(ClusterState state, StackPlan plan, boolean advises) {
+    private static PlanMessage rehearse(ClusterState state, StackPlan plan, long workLimit, boolean advises) {
         Consumer<ClusterState> yielding = _ -> Thread.yield();
         var history = new ServingHistory(plan.stack());
-        RehearsedPlan rehearsed = RehearsedPlan.of(state, plan, Rehearsal.WORK_LIMIT, history.andThen(yielding));
+        RehearsedPlan rehearsed = RehearsedPlan.of(state, plan, workLimit, history.andThen(yielding));
         Forecast.Extent extent = rehearsed.forecast().extent();
         return withDowntime(
                 toMessage(rehearsed),

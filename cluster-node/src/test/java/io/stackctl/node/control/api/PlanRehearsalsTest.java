@@ -68,6 +68,34 @@ final class PlanRehearsalsTest {
     }
 
     @Test
+    void aDeployIsRehearsedOnlyIfItChangesSomethingThatExists() throws Exception {
+        var rehearsals = new PlanRehearsals();
+        assertThat(rehearsals.downtimeOfDeploy(state, plan(web()))).isEmpty();
+        deploy(web());
+        assertThat(rehearsals.downtimeOfDeploy(state, plan(web()))).isEmpty();
+        assertThat(rehearsals.downtimeOfDeploy(
+                        state, plan(web(), SpecBuilder.service("shop_api").ofStack("shop"))))
+                .isEmpty();
+
+        StackPlan update = plan(web().image("web:2").update(update(1, Rollout.Order.STOP_FIRST)));
+        assertThat(rehearsals.downtimeOfDeploy(state, update).orElseThrow())
+                .isEqualTo(rehearsals.describe(state, update).getDowntime())
+                .matches(downtime -> downtime.getChecked() && downtime.getOutagesCount() == 1);
+    }
+
+    @Test
+    void aLongDeployIsRehearsedOnlyInPart() throws Exception {
+        deploy(web().replicas(120));
+        StackPlan update = plan(web().image("web:2").replicas(120).update(update(1, Rollout.Order.STOP_FIRST)));
+
+        assertThat(new PlanRehearsals()
+                        .downtimeOfDeploy(state, update)
+                        .orElseThrow()
+                        .getChecked())
+                .isFalse();
+    }
+
+    @Test
     void aReplicaLimitMakesSomeReplicasStopFirst() {
         deploy(web().replicas(2));
         RehearsedPlan rehearsed = rehearse(

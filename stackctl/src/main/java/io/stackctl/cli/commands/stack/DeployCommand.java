@@ -338,6 +338,8 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand, G
         prepared.honoredKeyNotes(deployed.steps()).forEach(context::printNotice);
         printResult(deployed);
         DataLossText.print(deployed.dataLoss(), context, wait, printer);
+        DowntimeText.ofDeploy(deployed.downtime())
+                .forEach(line -> printer.showMessage(line, context.clock().instant()));
         return deployed;
     }
 

@@ -262,7 +262,7 @@ public final class PlanPrinter {
     }
 
     private void addDowntime() {
-        downtime.outages().forEach(outage -> lines.add("! downtime: " + outage.message()));
+        lines.addAll(DowntimeText.outages(downtime));
     }
 
     private void addVolumes() {

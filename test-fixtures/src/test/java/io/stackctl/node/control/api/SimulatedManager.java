@@ -102,10 +102,9 @@ public final class SimulatedManager extends ControlGrpc.ControlImplBase implemen
         var deployed = handlers.queryOnce(RequestReader.read(request, world.state))
                 .orElseThrow(() -> new AssertionError(handlers.refusal()));
         world.settle(STEP);
-        respond(
-                observer,
-                atCurrentRevision(
-                        DeployReplies.reply(deployed, request.getStack().getName(), world.state)));
+        DeployReply reply = DeployReplies.reply(deployed, request.getStack().getName(), world.state);
+        Replies.respond(
+                observer, () -> atCurrentRevision(DeployReplies.withDowntime(reply, deployed, new PlanRehearsals())));
     }
 
     /** Unlike a manager, the simulation makes no transaction for a request that changes nothing. */
@@ -225,7 +224,7 @@ public final class SimulatedManager extends ControlGrpc.ControlImplBase implemen
         } else {
             error = new TaskError.Exited(3, "");
         }
-        return new Status(
+        var reported = new Status(
                 status.phase(),
                 status.at(),
                 status.activity(),
@@ -237,6 +236,7 @@ public final class SimulatedManager extends ControlGrpc.ControlImplBase implemen
                 status.processExited(),
                 status.typedWarnings(),
                 status.anonymousVolumes());
+        return status.failureIgnored() ? reported.withFailureIgnored() : reported;
     }
 
     private static <T> void respond(StreamObserver<T> observer, T message) {
