@@ -29,6 +29,7 @@ final class Benchmark {
                 }
                 case "writes" -> WriteMeasurements.measure(table, parts);
                 case "requests" -> RequestMeasurements.measure(table);
+                case "releases" -> ReleaseMeasurements.measure(table);
                 case "edits" -> EditMeasurements.measure(table, ShopEdit.named(parts));
                 case "swarm-edits" -> SwarmEditMeasurements.measure(table, ShopEdit.named(parts));
                 case "ssh" -> SshMeasurements.measure(table);

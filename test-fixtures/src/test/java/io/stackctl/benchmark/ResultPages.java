@@ -13,7 +13,8 @@ import java.util.stream.Stream;
 /**
  * Generates the tables of figures in the manual from the results files. A table starts at {@code <!-- results of
  * NAME... -->} and ends at {@code <!-- end -->}. It keeps the rows that it has, and takes their figures from those
- * benchmarks. With {@code rows} in place of {@code results}, it does not name the measured commit.
+ * benchmarks. With {@code rows} in place of {@code results}, it does not name the measured commit. A table without rows
+ * gets all of them, as soon as its benchmarks have results.
  */
 final class ResultPages {
     private static final Path HOME = Path.of("..");
@@ -40,11 +41,15 @@ final class ResultPages {
     }
 
     private static String table(MatchResult block) {
-        var sources = Stream.of(block.group(3).split(" ", -1))
-                .map(benchmark -> ResultTable.read(file(benchmark)))
-                .toList();
+        var files =
+                Stream.of(block.group(3).split(" ", -1)).map(ResultPages::file).toList();
+        boolean hasRows = ROW.matcher(block.group(4)).find();
+        if (!hasRows && !files.stream().allMatch(Files::exists)) {
+            return "Not measured yet.\n";
+        }
+        var sources = files.stream().map(ResultTable::read).toList();
         var cells = sources.stream().flatMap(source -> source.cells().stream()).toList();
-        var selected = new ResultTable("");
+        var selected = hasRows ? new ResultTable("") : new ResultTable("", cells);
         ROW.matcher(block.group(4)).results().map(row -> row.group(1)).forEach(row -> {
             var found = cells.stream().filter(cell -> cell.row().equals(row)).toList();
             if (!selected.cells().addAll(found)) {

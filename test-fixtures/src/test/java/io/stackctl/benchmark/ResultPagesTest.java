@@ -33,6 +33,15 @@ class ResultPagesTest {
     }
 
     @Test
+    void aTableWithoutRowsGetsAllOfThemOnceItHasResults() {
+        assertThat(ResultPages.generate("<!-- results of unmeasured -->\n<!-- end -->"))
+                .contains("Not measured yet.");
+        assertThat(ResultPages.generate("<!-- results of cluster -->\nNot measured yet.\n<!-- end -->"))
+                .contains(ResultTable.read(ResultPages.file("cluster")).markdown())
+                .doesNotContain("Not measured");
+    }
+
+    @Test
     void aRowThatNoBenchmarkMeasuresIsAnError() {
         assertThatThrownBy(() -> ResultPages.generate("<!-- rows of cluster -->\n| Invented | 1 s |\n<!-- end -->"))
                 .hasMessageEndingWith("has the row: Invented");

@@ -56,7 +56,8 @@ class DeployDowntimeTest {
 
     /** Returns what the command prints on stderr. */
     private String run(int version, String command) throws IOException {
-        Path file = Files.writeString(directory.resolve("shop.yml"), FILE.replace("RELEASE", Integer.toString(version)));
+        Path file =
+                Files.writeString(directory.resolve("shop.yml"), FILE.replace("RELEASE", Integer.toString(version)));
         String line = command + " --timeout 1m --resolve-image never -c " + file + " shop";
         var run = CliRun.run(Map.of(), "", _ -> ClusterClient.over(cluster.channel()), line.split(" ", -1));
         assertThat(run.code()).as(line + "\n" + run.out() + run.err()).isZero();
