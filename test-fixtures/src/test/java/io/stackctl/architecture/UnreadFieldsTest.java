@@ -8,6 +8,7 @@ import com.google.protobuf.GeneratedMessageV3;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaMethod;
+import io.stackctl.spec.SpecLimits;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.List;
@@ -53,7 +54,9 @@ class UnreadFieldsTest {
     void eachPartOfASpecIsReadBySomethingThatActsOnIt() {
         var unread = new TreeSet<String>();
         for (JavaClass type : Modules.CLASSES) {
-            if (type.getPackageName().equals("io.stackctl.spec") && type.isRecord()) {
+            // The limits describe specs, and are no part of them.
+            boolean limit = type.getName().startsWith(SpecLimits.class.getName());
+            if (type.getPackageName().equals("io.stackctl.spec") && type.isRecord() && !limit) {
                 Arrays.stream(type.reflect().getRecordComponents())
                         .map(RecordComponent::getName)
                         .filter(name -> readers(type.getMethod(name)).noneMatch(UnreadFieldsTest::acts))

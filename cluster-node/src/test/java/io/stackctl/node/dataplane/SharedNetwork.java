@@ -168,10 +168,6 @@ final class SharedNetwork {
         return nodeStates.state().nodes().get(LargeCluster.nodeId(index)).orElseThrow();
     }
 
-    void useLogFormat(int format) {
-        commit(new Change.PutSettings(nodeStates.state().settings().withFormat(format)));
-    }
-
     NodeDnsDirectory names() {
         return new NodeDnsDirectory(nodeState, clients);
     }

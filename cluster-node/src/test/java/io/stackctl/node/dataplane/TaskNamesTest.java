@@ -153,20 +153,4 @@ class TaskNamesTest {
         assertThat(network.names().client(requesting).flatMap(DnsTable.Client::task))
                 .contains(next.key());
     }
-
-    @Test
-    void untilAllManagersAreUpgradedOnlyServiceNamesAndLocalReverseLookupsWork() {
-        var db = network.start(network.create(spec("shop_db", "")), 1, 1);
-
-        network.useLogFormat(5);
-
-        assertThat(network.resolve(client, "tasks.db")).contains(List.of(address(db)));
-        assertThat(network.reverse(client)).contains("shop_client.1.task1.stack0");
-        assertThat(network.startingRoutes()).isEmpty();
-        assertThat(network.reverse(db)).isEmpty();
-
-        network.useLogFormat(6);
-
-        assertThat(network.reverse(db)).contains("shop_db.1.task2.stack0");
-    }
 }

@@ -23,11 +23,14 @@ import io.stackctl.wire.NodeCodec;
 import io.stackctl.wire.Pairs;
 import io.stackctl.wire.ServiceCodec;
 import io.stackctl.wire.SpecCodec;
+import io.stackctl.wire.proto.BackupsGrpc;
 import io.stackctl.wire.proto.ClusterMessage;
 import io.stackctl.wire.proto.ControlGrpc;
 import io.stackctl.wire.proto.DaemonGrpc;
 import io.stackctl.wire.proto.DaemonStatusReply;
 import io.stackctl.wire.proto.DaemonStatusRequest;
+import io.stackctl.wire.proto.DescribeBackupsReply;
+import io.stackctl.wire.proto.DescribeBackupsRequest;
 import io.stackctl.wire.proto.DiagnoseReply;
 import io.stackctl.wire.proto.DiagnoseRequest;
 import io.stackctl.wire.proto.InitClusterReply;
@@ -46,16 +49,22 @@ import io.stackctl.wire.proto.ListStacksReply;
 import io.stackctl.wire.proto.ListStacksRequest;
 import io.stackctl.wire.proto.ListTasksReply;
 import io.stackctl.wire.proto.ListTasksRequest;
+import io.stackctl.wire.proto.ListTrustRulesReply;
+import io.stackctl.wire.proto.ListTrustRulesRequest;
 import io.stackctl.wire.proto.ListVolumesReply;
 import io.stackctl.wire.proto.ListVolumesRequest;
+import io.stackctl.wire.proto.ListWebhooksReply;
+import io.stackctl.wire.proto.ListWebhooksRequest;
 import io.stackctl.wire.proto.RemoveNodeReply;
 import io.stackctl.wire.proto.RemoveNodeRequest;
 import io.stackctl.wire.proto.ServiceStateMessage;
+import io.stackctl.wire.proto.TrustRulesGrpc;
 import io.stackctl.wire.proto.UnlockClusterReply;
 import io.stackctl.wire.proto.UnlockClusterRequest;
 import io.stackctl.wire.proto.UpdateNodeReply;
 import io.stackctl.wire.proto.UpdateNodeRequest;
 import io.stackctl.wire.proto.VolumesGrpc;
+import io.stackctl.wire.proto.WebhooksGrpc;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -240,6 +249,9 @@ final class FakeHosts implements AutoCloseable {
                     .addService(new Daemon(name))
                     .addService(new Control())
                     .addService(new Volumes())
+                    .addService(new Backups())
+                    .addService(new TrustRules())
+                    .addService(new Webhooks())
                     .build()
                     .start();
         }
@@ -417,6 +429,27 @@ final class FakeHosts implements AutoCloseable {
                     NodeBuilder.node(name, 1, NOW)
                             .with(role, NOW)
                             .with(new Node.NodeStatus(Node.State.READY, "", address + ":2377"), NOW));
+        }
+    }
+
+    private static final class Backups extends BackupsGrpc.BackupsImplBase {
+        @Override
+        public void describeBackups(DescribeBackupsRequest request, StreamObserver<DescribeBackupsReply> to) {
+            respond(to, DescribeBackupsReply.getDefaultInstance());
+        }
+    }
+
+    private static final class TrustRules extends TrustRulesGrpc.TrustRulesImplBase {
+        @Override
+        public void listTrustRules(ListTrustRulesRequest request, StreamObserver<ListTrustRulesReply> to) {
+            respond(to, ListTrustRulesReply.getDefaultInstance());
+        }
+    }
+
+    private static final class Webhooks extends WebhooksGrpc.WebhooksImplBase {
+        @Override
+        public void listWebhooks(ListWebhooksRequest request, StreamObserver<ListWebhooksReply> to) {
+            respond(to, ListWebhooksReply.getDefaultInstance());
         }
     }
 

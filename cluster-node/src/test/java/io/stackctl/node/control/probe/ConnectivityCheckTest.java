@@ -76,9 +76,9 @@ class ConnectivityCheckTest {
 
     @Test
     void eachNodeTriesItsPathToEachOther() throws Exception {
-        node("a", 2, true);
-        node("b", 2, true);
-        node("c", 2, true);
+        node("a", Feature.MINIMUM_FORMAT, true);
+        node("b", Feature.MINIMUM_FORMAT, true);
+        node("c", Feature.MINIMUM_FORMAT, true);
         node("old", 1, true);
         var reply = run(Optional.empty());
 
@@ -94,8 +94,8 @@ class ConnectivityCheckTest {
 
     @Test
     void oneThatIsSilentIsNamedAndKeepsNothing() throws Exception {
-        node("a", 2, true);
-        node("b", 2, false);
+        node("a", Feature.MINIMUM_FORMAT, true);
+        node("b", Feature.MINIMUM_FORMAT, false);
         var reply = run(Optional.empty());
 
         assertThat(paths(reply)).containsExactly("a b");
@@ -108,7 +108,7 @@ class ConnectivityCheckTest {
     @Test
     void aSingleNodeIsTriedByAFewOthers() throws Exception {
         for (var name : List.of("a", "b", "c", "d", "e")) {
-            node(name, 2, true);
+            node(name, Feature.MINIMUM_FORMAT, true);
         }
         assertThat(paths(run(Optional.of(id("e"))))).containsExactly("a e", "b e", "c e", "e a", "e b", "e c");
         assertThat(paths(run(Optional.of(id("gone"))))).isEmpty();
