@@ -1,8 +1,6 @@
 package io.stackctl.node.io;
 
 import com.google.protobuf.Message;
-import io.grpc.Context;
-import io.grpc.Contexts;
 import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
@@ -21,14 +19,6 @@ import io.stackctl.wire.proto.DaemonGrpc;
  * unknown field. Refuses a CLI below the minimum format.
  */
 public final class ResponseFieldFilter implements ServerInterceptor {
-    private static final Context.Key<Integer> CLIENT_FORMAT =
-            Context.keyWithDefault("client-format", ReaderFormat.NEWEST);
-
-    /** The newest format that the client of the current call knows. */
-    public static int clientFormat() {
-        return CLIENT_FORMAT.get();
-    }
-
     @Override
     public <Q, R> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
@@ -43,11 +33,7 @@ public final class ResponseFieldFilter implements ServerInterceptor {
         }
         boolean compatible = clientFormat >= ReaderFormat.NEWEST
                 || !ControlGrpc.SERVICE_NAME.equals(call.getMethodDescriptor().getServiceName());
-        return Contexts.interceptCall(
-                Context.current().withValue(CLIENT_FORMAT, clientFormat),
-                compatible ? call : filtering(call, clientFormat),
-                headers,
-                next);
+        return next.startCall(compatible ? call : filtering(call, clientFormat), headers);
     }
 
     private static <Q, R> ServerCall<Q, R> filtering(ServerCall<Q, R> call, int clientFormat) {

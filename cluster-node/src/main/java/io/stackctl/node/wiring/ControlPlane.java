@@ -170,7 +170,7 @@ public final class ControlPlane implements AutoCloseable {
         this.certificateService = new CertificateService(publisher, loop, leader, certificates, InstantSource.system());
         this.renewals = new RenewalService(self, certificates);
         this.unlockKeys = new UnlockKeyRollout(peers);
-        var diagnosis = new Diagnosis(peers, publisher::state, agents::clocks, InstantSource.system());
+        var diagnosis = new Diagnosis(peers, publisher::state, InstantSource.system());
         this.control = new ControlService(
                 self,
                 publisher,

@@ -128,7 +128,7 @@ public final class ControlPlaneFixture implements AutoCloseable {
                 _ -> java.util.Optional.empty(),
                 java.time.InstantSource.system(),
                 java.util.Optional::empty);
-        var diagnosis = new Diagnosis(peers, publisher::state, agents::clocks, InstantSource.system());
+        var diagnosis = new Diagnosis(peers, publisher::state, InstantSource.system());
         var control = new ControlService(
                 NODE,
                 publisher,

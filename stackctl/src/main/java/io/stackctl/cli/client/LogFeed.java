@@ -70,19 +70,6 @@ public final class LogFeed implements AutoCloseable {
         }
     }
 
-    /**
-     * Turns off follow mode; call it when no more output is expected. The feed delivers the remaining lines and then
-     * ends.
-     */
-    public void finish() {
-        call.cancel("no longer following", null);
-        call = stub.logs(request.toBuilder()
-                .setOptions(LogMarks.resumeOptions(request.getOptions(), requestedAt).toBuilder()
-                        .setFollow(false))
-                .addAllRead(readPositions.all())
-                .build());
-    }
-
     /** Returns false for a warning or for a line that was already delivered. */
     private boolean isNew(LogLine line) {
         reconnection.succeeded();

@@ -340,7 +340,7 @@ public final class SwarmClient {
      * The result of starting a root certificate rotation.
      *
      * @param root the new root certificate in PEM format; empty if the daemon does not report it
-     * @param certificate the caller's new client certificate; empty if none was requested or issued
+     * @param certificate the caller's new client certificate; empty if none was requested
      */
     public record RotationStarted(String root, Optional<CertificateClient.IssuedCertificate> certificate) {}
 

@@ -18,7 +18,6 @@ import io.stackctl.wire.ViolationCodec;
 import io.stackctl.wire.proto.ControlGrpc;
 import io.stackctl.wire.proto.DiagnoseReply;
 import io.stackctl.wire.proto.DiagnoseRequest;
-import io.stackctl.wire.proto.NodeClockMessage;
 import io.stackctl.wire.proto.OtherManagerMessage;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -43,20 +42,12 @@ public final class Diagnosis {
     private final NodeId self;
     private final Peers peers;
     private final Supplier<ClusterState> state;
-    private final Supplier<List<NodeClockMessage>> clocks;
     private final InstantSource clock;
 
-    /**
-     * Creates the diagnosis.
-     *
-     * @param clocks the node clocks, as measured when their sessions with this manager began
-     */
-    public Diagnosis(
-            Peers peers, Supplier<ClusterState> state, Supplier<List<NodeClockMessage>> clocks, InstantSource clock) {
+    public Diagnosis(Peers peers, Supplier<ClusterState> state, InstantSource clock) {
         this.peers = peers;
         this.self = peers.self().node();
         this.state = state;
-        this.clocks = clocks;
         this.clock = clock;
     }
 
@@ -68,7 +59,6 @@ public final class Diagnosis {
                 .setRevision(snapshot.revision().value())
                 .setLeader(peers.leader().map(NodeId::value).orElse(""))
                 .setHostname(name(snapshot, self))
-                .addAllClocks(clocks.get())
                 .setSafeMode(loop.inSafeMode());
         loop.quarantines()
                 .forClients(snapshot)

@@ -28,7 +28,6 @@ import io.stackctl.node.trust.PeerAddress;
 import io.stackctl.node.trust.UnknownNodeErrors;
 import io.stackctl.wire.ConditionReport;
 import io.stackctl.wire.DecodeException;
-import io.stackctl.wire.Nanos;
 import io.stackctl.wire.NodeCodec;
 import io.stackctl.wire.StatusCodec;
 import io.stackctl.wire.UpgradeContract;
@@ -41,7 +40,6 @@ import io.stackctl.wire.proto.Hello;
 import io.stackctl.wire.proto.HostQuery;
 import io.stackctl.wire.proto.LogChunk;
 import io.stackctl.wire.proto.ManagerMessage;
-import io.stackctl.wire.proto.NodeClockMessage;
 import io.stackctl.wire.proto.NodeDescriptionMessage;
 import io.stackctl.wire.proto.ProbeNodesReply;
 import io.stackctl.wire.proto.ProbeOwnPathsRequest;
@@ -51,7 +49,6 @@ import io.stackctl.wire.proto.Reports;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -72,7 +69,6 @@ public final class AgentService extends AgentsGrpc.AgentsImplBase {
     private final Peers peers;
     private final NodeProber prober;
     private final ConcurrentMap<NodeId, AgentSession> sessions = new ConcurrentHashMap<>();
-    private final ConcurrentMap<NodeId, NodeClockMessage> clocks = new ConcurrentHashMap<>();
     private final UpdatePermits permits = UpdatePermits.forThisHost();
     private final AtomicLong sessionNumbers = new AtomicLong();
     private final DuplicateNodes duplicates = new DuplicateNodes(System::nanoTime);
@@ -121,12 +117,6 @@ public final class AgentService extends AgentsGrpc.AgentsImplBase {
             }
             return connectivityCheck.run(publisher.state(), Optional.of(node));
         });
-    }
-
-    /** Returns the clock reading of each connected node from the start of its session. */
-    public List<NodeClockMessage> clocks() {
-        clocks.keySet().retainAll(sessions.keySet());
-        return List.copyOf(clocks.values());
     }
 
     /** The connectivity check between nodes. */
@@ -318,13 +308,6 @@ public final class AgentService extends AgentsGrpc.AgentsImplBase {
         private void checkClock(NodeId node, long sentAt) {
             if (sentAt > 0) {
                 var now = Instant.now();
-                clocks.put(
-                        node,
-                        NodeClockMessage.newBuilder()
-                                .setNodeId(node.value())
-                                .setManager(Nanos.of(now))
-                                .setNode(sentAt)
-                                .build());
                 new ClockSkew(now, Instant.EPOCH.plusNanos(sentAt), Duration.ZERO)
                         .warning()
                         .ifPresent(_ -> LOG.warn(

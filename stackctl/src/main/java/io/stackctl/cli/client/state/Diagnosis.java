@@ -15,22 +15,14 @@ import java.util.Optional;
  * @param node the manager's node ID
  * @param now the time on its clock
  * @param revision the revision of its copy of the cluster state
- * @param clocks the nodes' clocks, sampled when their sessions with this manager began
  * @param safeMode whether its daemon runs in safe mode
  * @param violations the settings of running services that the deploy role is currently not allowed to use
  */
 public record Diagnosis(
-        String node,
-        Instant now,
-        long revision,
-        List<Peer> peers,
-        List<Clock> clocks,
-        boolean safeMode,
-        List<Advice> violations) {
+        String node, Instant now, long revision, List<Peer> peers, boolean safeMode, List<Advice> violations) {
 
     public Diagnosis {
         peers = List.copyOf(peers);
-        clocks = List.copyOf(clocks);
         violations = List.copyOf(violations);
     }
 
@@ -49,9 +41,6 @@ public record Diagnosis(
             Instant respondedAt,
             Optional<Diagnosis> reply) {}
 
-    /** The readings of a manager's and a node's clock at the same moment. */
-    public record Clock(String node, Instant managerTime, Instant nodeTime) {}
-
     public static Diagnosis of(DiagnoseReply reply) throws DecodeException {
         var peers = new ArrayList<Peer>();
         for (var peer : reply.getOthersList()) {
@@ -69,10 +58,6 @@ public record Diagnosis(
                 instant(reply.getNow()),
                 reply.getRevision(),
                 peers,
-                reply.getClocksList().stream()
-                        .map(clock ->
-                                new Clock(clock.getNodeId(), instant(clock.getManager()), instant(clock.getNode())))
-                        .toList(),
                 reply.getSafeMode(),
                 ViolationCodec.read(reply));
     }

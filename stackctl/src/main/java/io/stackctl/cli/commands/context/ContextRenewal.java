@@ -70,28 +70,10 @@ public final class ContextRenewal {
                 new PendingRenewal(namedContext, ContextCertificate.request(context, namedContext.name(), lifetime)));
     }
 
-    /**
-     * Saves the certificate issued with the rotation. If the daemon is too old to issue one that way, requests it
-     * separately. Returns false if that request fails, which happens once the rotation has invalidated the old
-     * certificate.
-     */
-    public boolean completeAfterRotation(PendingRenewal renewal, Optional<CertificateClient.IssuedCertificate> issued)
-            throws CommandException, InterruptedException {
-        var namedContext = renewal.namedContext();
-        try {
-            if (issued.isEmpty()) {
-                replace(namedContext, namedContext, renewal.request().lifetime());
-                return true;
-            }
-            this.context
-                    .contexts()
-                    .replace(namedContext, Optional.of(issued.get().text()));
-            this.context.printNotice(ContextCertificate.summary(issued.get().client()));
-            return true;
-        } catch (ClusterException failure) {
-            this.context.printNotice("the client certificate of context " + namedContext.name()
-                    + " becomes invalid with the rotation and could not be replaced: " + failure.getMessage());
-            return false;
-        }
+    /** Saves the certificate issued with the rotation. */
+    public void completeAfterRotation(PendingRenewal renewal, CertificateClient.IssuedCertificate issued)
+            throws CommandException, ClusterException {
+        context.contexts().replace(renewal.namedContext(), Optional.of(issued.text()));
+        context.printNotice(ContextCertificate.summary(issued.client()));
     }
 }

@@ -24,7 +24,7 @@ public final class AddressChecks {
         return full.isEmpty() ? List.of(Finding.ok(CHECK, "no network has run out of virtual IPs")) : full;
     }
 
-    /** Checks how many of the pools' subnets are in use. Older managers report 0 of 0. */
+    /** Checks how many of the pools' subnets are in use. */
     public static List<Finding> ofPools(List<String> pools, long used, long total) {
         if (total == 0) {
             return List.of();

@@ -9,7 +9,6 @@ import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.framework.ExitCode;
 import io.stackctl.cli.framework.FileErrors;
 import io.stackctl.cluster.Node;
-import io.stackctl.wire.Build;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -210,24 +209,10 @@ public final class RestoreClusterCommand implements Callable<Integer> {
     private DisasterRecoveryClient.RestoreResult restore(
             ClusterClient client, DisasterRecoveryClient.RepositorySource source, String address)
             throws ClusterException, IOException, InterruptedException {
-        var status = client.status();
-        try {
-            return client.disasterRecovery()
-                    .restore(
-                            new DisasterRecoveryClient.Restore(source.access().passphrase(), address, listen, node),
-                            source);
-        } catch (ClusterException failure) {
-            // An older daemon ignores the repository and reports an empty backup file, so add an upgrade hint if its
-            // version differs.
-            var build = status.build();
-            throw build.matches(Build.CURRENT)
-                    ? failure
-                    : new ClusterException(
-                            failure.reason(),
-                            failure.getMessage() + "\nThe daemon is version " + build + ", and this CLI is "
-                                    + Build.CURRENT + ". If the daemon predates --repository, upgrade it.",
-                            failure.details());
-        }
+        return client.disasterRecovery()
+                .restore(
+                        new DisasterRecoveryClient.Restore(source.access().passphrase(), address, listen, node),
+                        source);
     }
 
     private InputStream open() throws CommandException {

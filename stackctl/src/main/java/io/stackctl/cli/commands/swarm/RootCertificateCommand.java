@@ -124,7 +124,8 @@ public final class RootCertificateCommand implements Callable<Integer> {
                                     certificateLifetime),
                             pending.map(ContextRenewal.PendingRenewal::request));
             if (pending.isPresent()) {
-                var _ = renewal.completeAfterRotation(pending.get(), started.certificate());
+                renewal.completeAfterRotation(
+                        pending.get(), started.certificate().orElseThrow());
             }
             return started;
         }

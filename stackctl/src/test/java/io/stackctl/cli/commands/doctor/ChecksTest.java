@@ -154,7 +154,7 @@ class ChecksTest {
     }
 
     private static Diagnosis seen(String node, int ahead, long revision, List<Diagnosis.Peer> others) {
-        return new Diagnosis(node, NOW.plusSeconds(ahead), revision, others, List.of(), false, List.of());
+        return new Diagnosis(node, NOW.plusSeconds(ahead), revision, others, false, List.of());
     }
 
     private static Diagnosis.Peer to(Diagnosis reply) {
