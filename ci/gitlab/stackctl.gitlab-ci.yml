@@ -23,7 +23,7 @@ variables:
   STACKCTL_COMPOSE_FILES: auto
   STACKCTL_RULE: ""
   STACKCTL_OPTIONS: ""
-  STACKCTL_DEPLOY_OPTIONS: --strict-images --on-failure rollback --timeout 15m
+  STACKCTL_DEPLOY_OPTIONS: --strict-images --timeout 15m
 
 .stackctl:
   image: $STACKCTL_IMAGE

@@ -25,7 +25,7 @@ inputs:
     default: ""
   deploy-options:
     description: Options for deploy only, separated by spaces
-    default: --strict-images --on-failure rollback --timeout 15m
+    default: --strict-images --timeout 15m
   source-repository:
     description: Repository of stackctl to build the CLI from, as OWNER/NAME or a Git URL. The default is the source of a remotely referenced action
     default: ""

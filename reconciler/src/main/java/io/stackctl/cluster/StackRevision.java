@@ -24,6 +24,7 @@ import java.util.SortedMap;
  * @param origin what created the revision
  * @param inputs what was read to deploy each service, by short service name; a service has no entry if no client has
  *     reported that
+ * @param started the full names of the services that were stopped until this release, or an unfinished one before it, started them
  */
 public record StackRevision(
         long number,
@@ -42,7 +43,8 @@ public record StackRevision(
         String caller,
         Optional<Instant> deadline,
         RevisionOrigin origin,
-        SortedMap<String, List<DeployInput>> inputs) {
+        SortedMap<String, List<DeployInput>> inputs,
+        List<String> started) {
     /**
      * How the services are updated after the pre-deploy commands. {@code canary} is the canary size; empty to update
      * all tasks.
@@ -78,6 +80,7 @@ public record StackRevision(
         secrets = List.copyOf(secrets);
         configs = List.copyOf(configs);
         inputs = Immutable.sorted(inputs);
+        started = List.copyOf(started);
     }
 
     /** The spec that this revision names for the service. */

@@ -9,16 +9,19 @@ import io.stackctl.spec.FileReference;
 import io.stackctl.spec.ServiceSpec;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Carries the secrets that a stack has now over to the specs and the revision that a rollback restores. */
 final class CurrentSecrets {
     private CurrentSecrets() {}
 
-    /** Returns the stored spec with the secrets that have taken the place of its own. */
-    static ServiceSpec applyTo(PlanDraft draft, ServiceSpec stored) {
+    /** Returns the stored spec with the secrets that have taken the place of its own, except for those that are {@code restored}. */
+    static ServiceSpec applyTo(PlanDraft draft, ServiceSpec stored, Predicate<FileReference> restored) {
         List<FileReference> secrets = stored.container().secrets().stream()
-                .map(secret -> successor(draft, stored.name(), secret).orElse(secret))
+                .map(secret -> restored.test(secret)
+                        ? secret
+                        : successor(draft, stored.name(), secret).orElse(secret))
                 .toList();
         return stored.withContainer(
                 stored.container().withFiles(secrets, stored.container().configs()));

@@ -124,6 +124,7 @@ final class ManualEdit {
                 "",
                 Optional.empty(),
                 new RevisionOrigin.ManualChange(),
-                unfinished.inputs());
+                unfinished.inputs(),
+                unfinished.started());
     }
 }

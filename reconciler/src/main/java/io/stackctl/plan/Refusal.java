@@ -325,6 +325,14 @@ public sealed interface Refusal {
         }
     }
 
+    /** Everything that a rollback would undo has to keep its new definition, for the reasons in {@code explanation}. */
+    record KeepsDefinitions(String explanation) implements Refusal {
+        @Override
+        public String message() {
+            return explanation;
+        }
+    }
+
     /** The rollback target needs an object that no longer exists. */
     record RevisionNeeds(String stack, long revision, Subject missing) implements Refusal {
         @Override

@@ -8,6 +8,7 @@ import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.StackRevision;
+import io.stackctl.cluster.StopCause;
 import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.cluster.reason.TaskError;
 import io.stackctl.release.Release;
@@ -19,6 +20,7 @@ import io.stackctl.spec.ServiceSpec;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -38,7 +40,18 @@ public final class ReleaseUndo {
     /** Whether unfinished manual updates of services that the release does not change continue. */
     private final boolean keepsUpdates;
 
-    private ReleaseUndo(RevisionPlanner planner, Release release, RolloutCause rollbackCause, boolean keepsUpdates) {
+    private final KeptServices kept;
+    private final Optional<DefaultRollback> byDefault;
+
+    private ReleaseUndo(
+            RevisionPlanner planner,
+            Release release,
+            RolloutCause rollbackCause,
+            boolean keepsUpdates,
+            KeptServices kept,
+            Optional<DefaultRollback> byDefault) {
+        this.kept = kept;
+        this.byDefault = byDefault;
         this.keepsUpdates = keepsUpdates;
         this.planner = planner;
         this.release = release;
@@ -49,8 +62,12 @@ public final class ReleaseUndo {
 
     /** Plans the undo for {@code abort} or {@code rollback}. Unlike an automatic undo, it starts a wholly stopped stack. */
     static Planned requested(
-            RevisionPlanner planner, Release release, RolloutCause rollbackCause, boolean keepsUpdates) {
-        return new ReleaseUndo(planner, release, rollbackCause, keepsUpdates).plan();
+            RevisionPlanner planner,
+            Release release,
+            RolloutCause rollbackCause,
+            boolean keepsUpdates,
+            KeptServices kept) {
+        return new ReleaseUndo(planner, release, rollbackCause, keepsUpdates, kept, Optional.empty()).plan();
     }
 
     /**
@@ -69,11 +86,16 @@ public final class ReleaseUndo {
         var origin = RollbackOrigins.automatic(
                 release, failure.map(ServiceFailure::service), failure.map(ServiceFailure::cause));
         var context = new PlanContext(now, ids, release.revision().author(), message, Optional.empty(), origin);
-        var planner = new RevisionPlanner(
-                PlanDraft.ofRevision(release.cluster(), release.stack(), new DeployOptions(true, true), context), born);
-        return new ReleaseUndo(
-                        planner, release, new RolloutCause.ReleaseFailed(target, failed), /* keepsUpdates= */ true)
-                .plan();
+        var draft = PlanDraft.ofRevision(release.cluster(), release.stack(), new DeployOptions(true, true), context);
+        Optional<DefaultRollback> byDefault = DefaultRollback.of(release);
+        KeptServices kept = byDefault
+                .map(rollback -> KeptServices.byDefault(release, rollback))
+                .orElseGet(() -> KeptServices.forData(release));
+        RevisionPlanner planner = byDefault
+                .map(rollback -> new RevisionPlanner(draft, born, secret -> rollback.restores(secret, kept)))
+                .orElseGet(() -> new RevisionPlanner(draft, born));
+        var cause = new RolloutCause.ReleaseFailed(target, failed);
+        return new ReleaseUndo(planner, release, cause, /* keepsUpdates= */ true, kept, byDefault).plan();
     }
 
     /**
@@ -85,8 +107,15 @@ public final class ReleaseUndo {
 
     private Planned plan() {
         var target = release.rollbackTarget().orElseThrow();
+        if (!kept.isEmpty()) {
+            planner.note(kept.explanation());
+        }
         target.services().values().forEach(this::restore);
         for (var live : planner.unplannedServices()) {
+            if (kept.contains(live)) {
+                planner.keepDefinition(live);
+                continue;
+            }
             // If the release failed after its pre-deploy job had run, keep that job for its logs.
             if (!live.preDeploy()
                     || requested
@@ -94,10 +123,27 @@ public final class ReleaseUndo {
                 remove(live);
             }
         }
+        if (kept.preventsUndo() || (!kept.isEmpty() && planner.draft.changes.isEmpty())) {
+            return new Planned.Refused(List.of(new Refusal.KeepsDefinitions(kept.explanation())));
+        }
+        byDefault.ifPresent(this::pauseHeldBackServices);
         var refusals = planner.check(target.number());
         return refusals.isEmpty()
                 ? planner.planRestore(release.stack(), target, Optional.empty(), requested ? "" : dataLossNote())
                 : new Planned.Refused(refusals);
+    }
+
+    /** A kept service that waits for its dependencies would otherwise start its new version beside their old ones. */
+    private void pauseHeldBackServices(DefaultRollback rollback) {
+        var paused = new Progress.Paused(
+                Progress.Direction.FORWARD,
+                new RolloutCause.OtherServiceFailed(),
+                planner.draft.context().now());
+        release.services()
+                .filter(live ->
+                        kept.contains(live) && live.progress() instanceof Progress.Rolling && !rollback.hasBegun(live))
+                .filter(live -> !KeptServices.dependencies(release, live).isEmpty())
+                .forEach(live -> planner.draft.changes.add(new Change.PutService(live.with(paused))));
     }
 
     /**
@@ -120,20 +166,31 @@ public final class ReleaseUndo {
         if (counterpart.isEmpty()) {
             boolean modeChanged = release.services()
                     .anyMatch(live -> live.name().equals(state.spec(key).name()));
-            if (modeChanged || release.displaced(key) || lostAddressToRelease(key)) {
+            boolean wouldRunAgain = byDefault.isPresent()
+                    && state.spec(key).mode().job()
+                    && state.spec(key).schedule().isEmpty();
+            if (!wouldRunAgain && (modeChanged || release.displaced(key) || lostAddressToRelease(key))) {
                 planner.recreate(key, rollbackCause);
             }
             return;
         }
         var live = counterpart.get();
+        if (kept.contains(live)) {
+            planner.keepDefinition(live);
+            return;
+        }
         // An automatic undo must not bring back a spec that an operator rejected with a rollback of the service.
         SpecKey restored =
                 requested ? key : Rollbacks.rolledBackFrom(state, live, key).orElse(key);
         var wanted = targetSpec(live, restored);
-        if (wanted.equals(state.spec(live)) && !isHeldByRelease(live, key)) {
+        ServiceSpec withSecrets = planner.withSecrets(wanted);
+        if (withSecrets.equals(state.spec(live)) && !isHeldByRelease(live, key) && !awaitsRun(live)) {
             planner.keep(live, rollbackCause, requested);
         } else {
-            planner.rollBack(live, restored, wanted, ownFailure(live).orElse(rollbackCause), requested);
+            rollBack(live, restored, wanted);
+        }
+        if (!withSecrets.equals(wanted)) {
+            return; // The revision records the spec with the current secrets, or a later rollback would lose them.
         }
         // The new revision records the spec of the restored revision, not the running spec, so that manual changes
         // still show as drift.
@@ -148,6 +205,24 @@ public final class ReleaseUndo {
             planner.draft.changes.add(new Change.PutSpec(copy, state.spec(key)));
             planner.draft.services.put(name, copy);
         }
+    }
+
+    private void rollBack(Service live, SpecKey key, ServiceSpec wanted) {
+        RolloutCause cause = ownFailure(live).orElse(rollbackCause);
+        Optional<StopCause> stopCause = byDefault.flatMap(rollback -> rollback.stopCause(live));
+        if (stopCause.isPresent()) {
+            planner.restoreStopped(live, key, wanted, cause, stopCause.get());
+        } else {
+            planner.rollBack(live, key, wanted, cause, requested);
+        }
+    }
+
+    /** Whether an unchanged migration that the release repeats would only run after the default rollback. */
+    private boolean awaitsRun(Service live) {
+        return live.progress() instanceof Progress.Rolling
+                && byDefault
+                        .filter(rollback -> rollback.runsOnce(live) && !rollback.hasBegun(live))
+                        .isPresent();
     }
 
     /** A service is also pruned early if another one takes its fixed address or its virtual IP as {@code ipv4_address}. */

@@ -75,7 +75,9 @@ final class RestoredSecrets {
         return !inUse
                 && stack.revisions().stream()
                         .filter(revision -> revision.result() == StackRevision.Result.SETTLED
-                                && Rollbacks.source(stack, revision) > restoredDeploy)
+                                && (Rollbacks.source(stack, revision) > restoredDeploy
+                                        || (revision.number() > target.number()
+                                                && revision.origin().rollback().isPresent())))
                         .anyMatch(later -> specIn(state, later, found)
                                 .flatMap(spec -> SecretChanges.successor(spec, found.secret()))
                                 .or(() -> CurrentSecrets.successorIn(state, later, found.secret()))

@@ -19,6 +19,7 @@ import io.stackctl.cluster.StopCause;
 import io.stackctl.cluster.reason.RevisionOrigin;
 import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.release.Release;
+import io.stackctl.spec.FileReference;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.storage.WrittenStorage;
@@ -29,6 +30,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -47,9 +49,10 @@ final class RevisionPlanner {
     private final CreationOrder rolloutStart;
     private final Instant now;
     private final boolean keepsSecrets;
+    private final Predicate<FileReference> restoresSecret;
     private final TreeSet<String> keptVolumes = new TreeSet<>();
-    private final List<String> keptRepairs = new ArrayList<>();
-    private final List<SpecKey> keptRepairSpecs = new ArrayList<>();
+    private final List<String> notes = new ArrayList<>();
+    private final List<SpecKey> keptSpecs = new ArrayList<>();
     private final List<ServiceSpec> requestedSpecs = new ArrayList<>();
 
     /**
@@ -62,6 +65,20 @@ final class RevisionPlanner {
 
     /** With {@code keepsSecrets}, the restored specs get the secrets that their services have now. */
     RevisionPlanner(PlanDraft draft, CreationOrder rolloutStart, boolean keepsSecrets) {
+        this(draft, rolloutStart, keepsSecrets, _ -> !keepsSecrets);
+    }
+
+    /** Only the secrets that {@code restoresSecret} accepts return to their earlier values. */
+    RevisionPlanner(PlanDraft draft, CreationOrder rolloutStart, Predicate<FileReference> restoresSecret) {
+        this(draft, rolloutStart, /* keepsSecrets= */ true, restoresSecret);
+    }
+
+    private RevisionPlanner(
+            PlanDraft draft,
+            CreationOrder rolloutStart,
+            boolean keepsSecrets,
+            Predicate<FileReference> restoresSecret) {
+        this.restoresSecret = restoresSecret;
         this.keepsSecrets = keepsSecrets;
         this.draft = draft;
         this.state = draft.state();
@@ -86,13 +103,41 @@ final class RevisionPlanner {
                                 state, planned, running, spec, EndedSlots.count(state, live, spec, now)));
     }
 
+    /** Gives the service a stored spec without running it. */
+    void restoreStopped(Service live, SpecKey key, ServiceSpec wanted, RolloutCause cause, StopCause stopCause) {
+        var spec = keepDrivers(withSecrets(wanted));
+        boolean stored = key.service().equals(live.id()) && state.spec(key).equals(spec);
+        var ended = new Progress.RolledBack(cause, now);
+        Service planned = live.back(stored ? key.version() : draft.nextVersion(live), ended, now)
+                .withPorts(ServicePlanner.ports(live, state.spec(live), spec))
+                .stopped(ended, now)
+                .withStopCause(stopCause);
+        draft.put(PlannedService.changed(state, live, planned, spec));
+        notes.add(
+                stopCause instanceof StopCause.ByUser
+                        ? "service " + live.name() + " is stopped, as it was before the release"
+                        : "service " + live.name()
+                                + " is stopped until the next deploy, so that its old version does not run again");
+    }
+
+    /** Leaves the service as it is, and records its current spec in the restored revision. */
+    void keepDefinition(Service live) {
+        draft.keep(live, PlanStep.Keep.Reason.UNCHANGED);
+        keptSpecs.add(live.spec());
+    }
+
+    /** Adds a sentence about what is not restored to the revision's message and the plan's warnings. */
+    void note(String text) {
+        notes.add(text);
+    }
+
     boolean keepsSecrets() {
         return keepsSecrets;
     }
 
     /** Returns the stored spec with the secrets that a rollback to it gives the service. */
     ServiceSpec withSecrets(ServiceSpec stored) {
-        return keepsSecrets ? CurrentSecrets.applyTo(draft, stored) : stored;
+        return keepsSecrets ? CurrentSecrets.applyTo(draft, stored, restoresSecret) : stored;
     }
 
     private ServiceSpec keepDrivers(ServiceSpec wanted) {
@@ -138,8 +183,8 @@ final class RevisionPlanner {
     /** Records the service's current spec in the restored revision, whose message then says so. */
     void keepRepair(Service live, long revision) {
         draft.services.put(draft.shortName(live.name()), live.spec());
-        keptRepairSpecs.add(live.spec());
-        keptRepairs.add("service %s keeps its update from revision %d, because it was failing before"
+        keptSpecs.add(live.spec());
+        notes.add("service %s keeps its update from revision %d, because it was failing before"
                 .formatted(live.name(), revision));
     }
 
@@ -252,28 +297,28 @@ final class RevisionPlanner {
         long from = stack.current().map(StackRevision::number).orElse(0L);
         // An abort or automatic rollback must still end the release, so it names what it cannot restore.
         List<String> unrestored = Stream.of(
-                        keptRepairs.stream(),
+                        notes.stream(),
                         RecreatedNetworks.since(draft, target).stream().map(Refusal::message),
                         keptVolumes.stream()
                                 .map(name -> "volume " + name
                                         + " keeps its current driver and options, because its data is in that storage"))
-                .flatMap(notes -> notes)
+                .flatMap(parts -> parts)
                 .toList();
         // Nobody waits for the warnings of an automatic rollback, which is planned during a tick.
         boolean automatic = context.origin() instanceof RevisionOrigin.AutomaticRollback;
         List<String> newAddresses = automatic ? VirtualIpWarnings.notRestored(draft) : List.of();
         Optional<String> secrets = RestoredSecrets.note(draft).filter(_ -> automatic);
-        String notes = Stream.concat(
+        String allNotes = Stream.concat(
                         Stream.concat(Stream.of(note), secrets.stream()),
                         Stream.concat(unrestored.stream(), newAddresses.stream())
                                 .limit(MAX_LISTED_UNRESTORED))
                 .filter(part -> !part.isEmpty())
                 .collect(Collectors.joining("; "));
-        String message = Stream.of(context.message(), notes)
+        String message = Stream.of(context.message(), allNotes)
                 .filter(part -> !part.isEmpty())
                 .collect(Collectors.joining("; "));
         RevisionOrigin origin = context.origin() instanceof RevisionOrigin.AutomaticRollback rollback
-                ? rollback.withNotes(notes)
+                ? rollback.withNotes(allNotes)
                 : context.origin();
         var revision = new StackRevision(
                 from + 1,
@@ -292,7 +337,8 @@ final class RevisionPlanner {
                 "",
                 Optional.empty(),
                 origin,
-                InputRecords.afterRestore(draft, target));
+                InputRecords.afterRestore(draft, target),
+                List.of());
         draft.changes.add(new Change.PutStack(Restoration.revised(stack, revision)));
         var warnings = new ArrayList<>(RollbackWarnings.of(draft, stack, target));
         if (!automatic) {
@@ -320,13 +366,14 @@ final class RevisionPlanner {
                 warnings,
                 draft.changes,
                 to == from ? List.of() : DataLosses.of(draft),
+                List.of(),
                 List.of()));
     }
 
-    /** The networks of the old revision and of kept repairs, and networks that have since replaced them under the same name. */
+    /** The networks of the old revision and of kept definitions, and networks that have since replaced them under the same name. */
     private List<NetworkId> networks(StackRevision target) {
         var used = new TreeSet<String>();
-        Stream.concat(target.services().values().stream(), keptRepairSpecs.stream())
+        Stream.concat(target.services().values().stream(), keptSpecs.stream())
                 .forEach(key -> state.spec(key).networks().forEach(attachment -> used.add(attachment.network())));
         return Owners.networks(state)
                 .filter(network -> draft.owns(network.stack()))

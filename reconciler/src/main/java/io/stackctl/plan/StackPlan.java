@@ -14,6 +14,7 @@ import java.util.List;
  * @param changes the transaction that applies the plan; empty if there is nothing to do
  * @param dataLoss the stored data that services can no longer reach afterwards
  * @param hazards the harm that the plan would do, whether or not it is accepted
+ * @param failureActions what a failure would do to each service whose tasks the plan creates or replaces
  */
 public record StackPlan(
         String stack,
@@ -26,7 +27,8 @@ public record StackPlan(
         List<String> warnings,
         List<Change> changes,
         List<DataLoss> dataLoss,
-        List<Hazard> hazards) {
+        List<Hazard> hazards,
+        List<FailureAction> failureActions) {
     /** The numbers of objects that a plan creates, changes and removes, and of tasks that it restarts. */
     public record Summary(int create, int change, int restartedTasks, int remove) {}
 
@@ -37,6 +39,7 @@ public record StackPlan(
         changes = List.copyOf(changes);
         dataLoss = List.copyOf(dataLoss);
         hazards = List.copyOf(hazards);
+        failureActions = List.copyOf(failureActions);
     }
 
     /** Creates a plan without warnings. */
@@ -49,11 +52,12 @@ public record StackPlan(
             List<Drift> drift,
             PlacementPreview placement,
             List<Change> changes) {
-        this(stack, id, from, to, steps, drift, placement, List.of(), changes, List.of(), List.of());
+        this(stack, id, from, to, steps, drift, placement, List.of(), changes, List.of(), List.of(), List.of());
     }
 
     public StackPlan withHazards(List<Hazard> others) {
-        return new StackPlan(stack, id, from, to, steps, drift, placement, warnings, changes, dataLoss, others);
+        return new StackPlan(
+                stack, id, from, to, steps, drift, placement, warnings, changes, dataLoss, others, failureActions);
     }
 
     /** Whether the plan changes nothing: it creates no revision and affects no task. */

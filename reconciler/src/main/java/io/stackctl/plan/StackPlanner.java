@@ -106,10 +106,13 @@ public final class StackPlanner {
                     warnings(draft, after),
                     finish(draft, withoutNewRevision(draft, applies), applies),
                     List.of(),
+                    List.of(),
                     List.of());
         }
         var preDeploys = new PreDeploys(draft);
-        var changes = preDeploys.changes(stack(draft, revision(draft, from + 1, preDeploys.deferredUpdate())));
+        StackRevision revision = revision(draft, from + 1, preDeploys.deferredUpdate());
+        Stack stack = stack(draft, revision);
+        var changes = preDeploys.changes(stack);
         List<PlanStep> steps = Previews.steps(draft, after);
         return new StackPlan(
                 draft.spec().name(),
@@ -123,7 +126,8 @@ public final class StackPlanner {
                         .toList(),
                 finish(draft, changes, applies),
                 DataLosses.of(draft),
-                Hazards.of(draft, after));
+                Hazards.of(draft, after),
+                FailureAction.of(draft, new Release(after, stack, revision)));
     }
 
     /** Adds the changes that are no part of a preview, because they change no service. */
@@ -272,6 +276,7 @@ public final class StackPlanner {
                 deferred.isPresent()
                         ? draft.skipped().originOfWaitingRevision()
                         : draft.skipped().origin(),
-                InputRecords.afterDeploy(draft));
+                InputRecords.afterDeploy(draft),
+                StoppedServices.startedByRelease(draft));
     }
 }

@@ -54,10 +54,55 @@ public final class StackRollback {
             when options.followsRefusal() && isSound(release) -> afterRefusal(planner, release);
             case RollbackIntent.BackFrom _
             when options.followsRefusal() && isSound(release) -> afterRefusal(planner, release);
-            case RollbackIntent.Back _ -> back(planner, release);
-            case RollbackIntent.BackFrom seen -> backFrom(planner, release, seen);
+            case RollbackIntent.Back _ -> sparingData(planner, release).or(() -> back(planner, release));
+            case RollbackIntent.BackFrom seen ->
+                sparingData(planner, release).or(() -> backFrom(planner, release, seen));
         });
         return planned.orElseGet(() -> refused(new Refusal.NothingToGoBackTo(name)));
+    }
+
+    /**
+     * Plans a plain rollback of a release that has not converged, or of its rollback, if it has to leave something as it is.
+     * Only {@code abort} and {@code --to} put an old image back on data that a failed release may have upgraded.
+     */
+    private static Optional<Planned> sparingData(RevisionPlanner planner, Release current) {
+        Stack stack = RunTemplates.beforeRuns(current.cluster(), current.stack());
+        Release release = Release.of(current.cluster(), stack).orElseThrow();
+        StackRevision revision = release.revision();
+        StackRevision target = release.rollbackTarget().orElse(null);
+        if (target == null || revision.awaitsPreDeploy()) {
+            return Optional.empty();
+        }
+        Optional<Long> restored = Rollbacks.target(stack, revision);
+        if (restored.isPresent() ? restored.get() != target.number() : !release.undecided()) {
+            return Optional.empty();
+        }
+        KeptServices kept = KeptServices.forData(release);
+        if (kept.isEmpty() && !isPartialRollback(release, target)) {
+            return Optional.empty();
+        }
+        if (!release.undecided()) {
+            String advice = kept.isEmpty()
+                    ? "To restore the rest of it too, run: " + command(stack, target)
+                    : "Note that " + kept.explanation();
+            return RollbackCompletion.hasFailedUpdate(current)
+                    ? Optional.empty()
+                    : Optional.of(unchanged(
+                            planner,
+                            "nothing to roll back: " + stack.name() + " has already returned to revision "
+                                    + target.number() + ". " + advice));
+        }
+        if (restored.isPresent() && release.services().noneMatch(ReleaseUndo::isPausedOrInCanary)) {
+            return Optional.of(RollbackCompletion.withoutRevision(planner, stack, target.number()));
+        }
+        return Optional.of(ReleaseUndo.requested(planner, release, cause(target), /* keepsUpdates= */ false, kept));
+    }
+
+    /** Whether the revision is an automatic rollback that has left a definition or a secret of the failed release in place. */
+    private static boolean isPartialRollback(Release release, StackRevision target) {
+        return release.revision().origin().rollback().isPresent()
+                && release.services().map(release.cluster()::spec).anyMatch(release::usesDefaultAction)
+                && !haveSameContent(release.cluster(), release.revision(), target);
     }
 
     /** Whether the release has neither a failure to undo, nor an unfinished rollback to continue. */
@@ -195,7 +240,8 @@ public final class StackRollback {
                 // An undo records the old specs in its revision, so a later rollback would lose the kept secrets.
                 lastSettled.map(target -> planner.keepsSecrets()
                         ? restore(planner, release.stack(), target)
-                        : ReleaseUndo.requested(planner, release, cause(target), keepsUpdates));
+                        : ReleaseUndo.requested(
+                                planner, release, cause(target), keepsUpdates, KeptServices.none(release)));
             case RESTORE ->
                 AcceptedRevisions.rollbackTarget(RunTemplates.beforeRuns(release.cluster(), release.stack()))
                         .map(target -> restore(planner, release.stack(), target));

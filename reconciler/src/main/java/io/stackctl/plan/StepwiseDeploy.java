@@ -259,7 +259,8 @@ public final class StepwiseDeploy {
                 "",
                 Optional.empty(),
                 new RevisionOrigin.DockerApi(),
-                stack.current().map(StackRevision::inputs).orElseGet(TreeMap::new));
+                stack.current().map(StackRevision::inputs).orElseGet(TreeMap::new),
+                List.of());
     }
 
     private SortedMap<String, SpecKey> specsToRecord(Call call, Set<ServiceId> services) {

@@ -5,6 +5,7 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Feature;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.StackId;
+import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.StopCause;
 import io.stackctl.release.RunTemplates;
 import io.stackctl.rollout.ServiceClients;
@@ -67,6 +68,24 @@ public final class StoppedServices {
             }
         }
         return requested;
+    }
+
+    /** What a default rollback of the planned release has to know about the services that were stopped before it. */
+    static List<String> startedByRelease(PlanDraft draft) {
+        if (!applies(draft.state())) {
+            return List.of();
+        }
+        var names = new TreeSet<String>();
+        draft.revision()
+                .filter(current -> current.result() != StackRevision.Result.SETTLED)
+                .ifPresent(unfinished -> names.addAll(unfinished.started()));
+        return draft.planned.stream()
+                .filter(planned -> !planned.after().stopped()
+                        && (names.contains(planned.after().name())
+                                || planned.before().filter(Service::stopped).isPresent()))
+                .map(planned -> planned.after().name())
+                .sorted()
+                .toList();
     }
 
     /** Records which services the deploy starts after its pre-deploy commands. A retry of the deploy starts them too. */

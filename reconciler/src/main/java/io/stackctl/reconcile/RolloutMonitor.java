@@ -29,12 +29,12 @@ final class RolloutMonitor {
         };
     }
 
-    /** For rollouts that a deploy started, {@code deploy --on-failure} overrides the service's spec. */
+    /** For rollouts that a deploy started, {@code deploy --on-failure} or a deploy's default overrides the service's spec. */
     private static Rollout withDeployOverride(TickDraft draft, Service service, Rollout update) {
         return Release.of(draft.state(), service)
-                // Check the cheap conditions first: most deploys set no override, and a stack may have a thousand
-                // services to scan.
-                .filter(release -> (release.revision().onFailure().isPresent()
+                // Check the cheap conditions first: a stack may have a thousand services to scan.
+                .filter(release -> (update.onFailureUnset()
+                                || release.revision().onFailure().isPresent()
                                 || release.revision().restores().isPresent()
                                 || release.revision().awaitsPreDeploy())
                         && release.controlsRolloutOf(service))

@@ -81,7 +81,12 @@ final class RolloutOutcome {
             Dependency unmet) {
         var cause = new RolloutCause.DependencyFailed(unmet.waitReason().text());
         Optional<Release> release = RolloutMonitor.releaseToRollBack(draft, service);
-        if (policy.onFailure() == Rollout.OnFailure.ROLLBACK && release.isPresent()) {
+        // If the release has paused for the dependency's failure, a mere default does not overrule that.
+        boolean followsPause = Release.failure(unmet.service()).isPresent()
+                && release.filter(found -> found.usesDefaultAction(draft.spec(service))
+                                && found.changes(unmet.service().id()))
+                        .isPresent();
+        if (policy.onFailure() == Rollout.OnFailure.ROLLBACK && release.isPresent() && !followsPause) {
             return ReleaseTransitions.failRelease(draft, release.get(), service, cause);
         }
         return pause(draft, service, rolling, slots, cause);

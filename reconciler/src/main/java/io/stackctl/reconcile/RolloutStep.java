@@ -212,10 +212,13 @@ final class RolloutStep {
         if (policy.onFailure() == Rollout.OnFailure.CONTINUE) {
             return true;
         }
-        // A new service's tasks get time to come up, unless a failure would roll back its stack.
+        // A new service's tasks get time to come up, unless someone has asked that a failure rolls back its stack.
         boolean firstRollout = rolling.direction() == Progress.Direction.FORWARD
                 && service.previous().isEmpty();
-        return firstRollout && releaseUndoneByFailure().isEmpty();
+        return firstRollout
+                && releaseUndoneByFailure()
+                        .filter(release -> !release.usesDefaultAction(draft.spec(service)))
+                        .isEmpty();
     }
 
     /** The release that is rolled back if this rollout fails. */

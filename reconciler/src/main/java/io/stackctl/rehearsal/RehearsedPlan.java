@@ -120,7 +120,8 @@ public record RehearsedPlan(StackPlan plan, Forecast forecast) {
                         plan.warnings(),
                         plan.changes(),
                         plan.dataLoss(),
-                        plan.hazards()),
+                        plan.hazards(),
+                        plan.failureActions()),
                 forecast);
     }
 

@@ -117,6 +117,17 @@ public record Release(ClusterState cluster, Stack stack, StackRevision revision)
         return action == Rollout.OnFailure.ROLLBACK && rejectsRollbackTarget() ? Rollout.OnFailure.PAUSE : action;
     }
 
+    /**
+     * Whether the service's failure rolls the release back although nobody has asked for that: neither the compose file nor
+     * the deploy names a failure action, and there is a release to return to.
+     */
+    public boolean usesDefaultAction(ServiceSpec spec) {
+        return spec.update().onFailureUnset()
+                && revision.onFailure().isEmpty()
+                && !(revision.origin() instanceof RevisionOrigin.DockerApi)
+                && rollbackTarget().isPresent();
+    }
+
     /** Only an operator may undo such a release. */
     private boolean rejectsRollbackTarget() {
         return stack.settledBefore()
@@ -124,9 +135,12 @@ public record Release(ClusterState cluster, Stack stack, StackRevision revision)
                 .isPresent();
     }
 
-    private Rollout.OnFailure requestedAction(ServiceSpec spec) {
+    /** The action that the deploy, the compose file or the default chooses. */
+    public Rollout.OnFailure requestedAction(ServiceSpec spec) {
         if (revision.onFailure().isEmpty()) {
-            return spec.update().onFailure();
+            return usesDefaultAction(spec)
+                    ? Rollout.OnFailure.ROLLBACK
+                    : spec.update().onFailure();
         }
         return switch (revision.onFailure().get()) {
             case ROLLBACK -> Rollout.OnFailure.ROLLBACK;

@@ -4,7 +4,9 @@ import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
+import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.release.AcceptedRevisions;
+import io.stackctl.release.Release;
 import io.stackctl.release.Rollbacks;
 import io.stackctl.rollout.Evictions;
 import io.stackctl.rollout.ServiceVerdict;
@@ -23,6 +25,11 @@ public final class RecoveryHints {
         if (current == null) {
             return List.of();
         }
+        if (current.result() == StackRevision.Result.PAUSED
+                && services.stream().anyMatch(service -> wasKept(current, service))) {
+            return List.of(
+                    new NextStep("Deploy a fix, or roll everything back with", "stackctl abort " + stack.name()));
+        }
         Optional<Long> target = Rollbacks.unfinishedTarget(stack);
         if (target.isPresent()) {
             return ofRollback(stack, current, target.get());
@@ -36,6 +43,18 @@ public final class RecoveryHints {
                 .filter(service -> isUpdating(service) && !current.specs().contains(service.spec()))
                 .map(service -> serviceRollback(service.name()))
                 .toList();
+    }
+
+    /** Whether a default rollback has left the failed service as it is, which a plain {@code rollback} may do too. */
+    private static boolean wasKept(StackRevision current, ServiceState service) {
+        return Release.failure(service.service())
+                .filter(paused ->
+                        !paused.isPausedRollback() && !service.service().preDeploy())
+                .filter(paused ->
+                        current.onFailure().isEmpty() && service.spec().update().onFailureUnset())
+                .filter(paused -> paused.cause() instanceof RolloutCause.RollbackRefused
+                        || current.restores().isPresent())
+                .isPresent();
     }
 
     static NextStep serviceRollback(String service) {

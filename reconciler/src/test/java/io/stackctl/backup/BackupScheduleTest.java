@@ -676,7 +676,8 @@ class BackupScheduleTest {
                 "",
                 Optional.empty(),
                 new RevisionOrigin.Requested(),
-                Immutable.emptyMap());
+                Immutable.emptyMap(),
+                List.of());
         state = withClusterTime(revision.at())
                 .with(new Change.PutStack(new Stack(new StackId("shop"), "shop", List.of(revision), false)));
 

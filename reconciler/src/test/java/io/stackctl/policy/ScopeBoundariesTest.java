@@ -103,7 +103,8 @@ class ScopeBoundariesTest {
                 caller,
                 Optional.empty(),
                 new RevisionOrigin.Requested(),
-                Immutable.emptyMap());
+                Immutable.emptyMap(),
+                List.of());
     }
 
     @Test

@@ -223,7 +223,8 @@ class SpecPolicyTest {
                 "",
                 Optional.empty(),
                 new RevisionOrigin.Requested(),
-                Immutable.emptyMap());
+                Immutable.emptyMap(),
+                List.of());
 
         assertThat(needs(state, List.of(put("shop", PRIVILEGED, 1).getLast()))).containsExactly("privileged");
         assertThat(needs(

@@ -292,7 +292,8 @@ class DetachedUpTest {
                 "",
                 Optional.empty(),
                 new RevisionOrigin.Requested(),
-                Immutable.emptyMap()));
+                Immutable.emptyMap(),
+                List.of()));
     }
 
     private void shows(ServiceState... services) {

@@ -248,7 +248,8 @@ class ProjectImagesTest {
                 "",
                 Optional.empty(),
                 new RevisionOrigin.Requested(),
-                Immutable.emptyMap()));
+                Immutable.emptyMap(),
+                List.of()));
         run("diff", "services: {web: {build: .}}");
 
         assertThat(builds()).hasSize(1);

@@ -303,7 +303,8 @@ class RevisionCommandsTest {
                 "",
                 Optional.empty(),
                 LegacyText.revisionOrigin(number, message, restores.isPresent()),
-                Immutable.emptyMap());
+                Immutable.emptyMap(),
+                List.of());
     }
 
     @Test

@@ -111,7 +111,8 @@ public final class Samples {
                 "",
                 Optional.empty(),
                 new RevisionOrigin.Requested(),
-                Immutable.emptyMap());
+                Immutable.emptyMap(),
+                List.of());
     }
 
     /** Builds a service. Defaults: two replicas of {@code app:1}, no health check, settled. */

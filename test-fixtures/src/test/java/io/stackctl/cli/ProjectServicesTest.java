@@ -643,7 +643,7 @@ class ProjectServicesTest {
         run(0, UP);
         var working = service("db").spec();
         variables.put("TAG", "missing");
-        run(4, UP + " --service db");
+        run(4, UP + " --service db --on-failure pause");
         variables.put("TAG", "2");
 
         run(0, UP + " --service web --no-deps");
@@ -654,7 +654,7 @@ class ProjectServicesTest {
         assertThat(revision.services()).containsEntry("db", working);
         assertThat(services()).contains("web,app:2,1/1");
         variables.put("TAG", "missing");
-        run(4, UP + " --service mail");
+        run(4, UP + " --service mail --on-failure pause");
     }
 
     @Test
@@ -682,7 +682,7 @@ class ProjectServicesTest {
     void pruningKeepsAnInactiveProfileEvenIfItHasFailed() throws IOException {
         run(0, UP);
         variables.put("TAG", "missing");
-        run(4, UP + " --service tool");
+        run(4, UP + " --service tool --on-failure pause");
         variables.remove("TAG");
         run(0, UP);
         write(SHOP.replaceAll("  mail:.*\n", ""));

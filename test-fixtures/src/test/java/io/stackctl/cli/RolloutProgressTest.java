@@ -118,7 +118,7 @@ class RolloutProgressTest {
     @Test
     void aRollbackOfAPausedUpdateHasTheTotalOfItsPlan() throws IOException {
         deploy(0, web(1, "good", "replicas: 3"));
-        deploy(4, web(2, "broken", "replicas: 3"));
+        deploy(4, web(2, "broken", "replicas: 3"), "--on-failure=pause");
 
         String output = run(0, List.of("rollback", "shop"));
 

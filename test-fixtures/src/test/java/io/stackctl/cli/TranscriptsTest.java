@@ -40,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(60)
 class TranscriptsTest {
     private static final Path TRANSCRIPTS = Path.of("src", "test", "resources", "transcripts");
+    private static final String PAUSE = "--on-failure=pause";
     private static final String ROLL_BACK = "--on-failure=rollback";
 
     @TempDir
@@ -86,19 +87,27 @@ class TranscriptsTest {
     void aCrashIsRolledBack() throws IOException {
         deploy(0, web(1, "good", 3));
         deploy(0, web(2, "good", 3));
-        assertTranscript("crash-rolled-back", deploy(3, web(3, "broken", 3), ROLL_BACK));
+        assertTranscript("crash-rolled-back", deploy(3, web(3, "broken", 3)));
     }
 
     @Test
     void aCrashPausesTheUpdateWhileOtherReplicasServe() throws IOException {
         deploy(0, web(1, "good", 3));
-        assertTranscript("crash-paused", deploy(4, web(2, "broken", 3)));
+        assertTranscript("crash-paused", deploy(4, web(2, "broken", 3), PAUSE));
     }
 
     @Test
     void aCrashOfTheOnlyReplicaLeavesTheServiceDown() throws IOException {
         deploy(0, web(1, "good", 1));
-        assertTranscript("crash-down", deploy(4, web(2, "broken", 1)));
+        assertTranscript("crash-down", deploy(4, web(2, "broken", 1), PAUSE));
+    }
+
+    @Test
+    void aFailedDatabaseKeepsItsNewImage() throws IOException {
+        String db =
+                "  db: {image: 'shop/db:%d', command: [behave, %s], volumes: ['data:/data']}\nvolumes: {data: {}}\n";
+        deploy(0, web(1, "good", 1) + db.formatted(1, "good"));
+        assertTranscript("database-kept", deploy(4, web(2, "good", 1) + db.formatted(2, "broken")));
     }
 
     @Test
@@ -189,7 +198,7 @@ class TranscriptsTest {
     @Test
     void theStatusOfAPausedUpdate() throws IOException {
         deploy(0, web(1, "good", 3));
-        deploy(4, web(2, "broken", 3));
+        deploy(4, web(2, "broken", 3), PAUSE);
         assertTranscript("status-paused", run(4, List.of("status", "shop")));
     }
 
@@ -270,7 +279,7 @@ class TranscriptsTest {
         deploy(3, web(2, "broken", 1) + worker.formatted("good"), ROLL_BACK);
 
         String transcript =
-                deploy(4, web(1, "good", 1) + worker.formatted("missing")) + run(4, List.of("status", "shop"));
+                deploy(4, web(1, "good", 1) + worker.formatted("missing"), PAUSE) + run(4, List.of("status", "shop"));
 
         assertThat(transcript).doesNotContain("exit 3", "with code 3", "stackctl logs");
         assertTranscript("second-failure-other-service", transcript);

@@ -65,6 +65,28 @@ class UndoTest {
     }
 
     @Test
+    void thePlanSaysWhichFailureActionAppliesAndWhy() throws IOException {
+        String services = """
+                services:
+                  web: {image: 'app:%1$d', deploy: {update_config: {monitor: 1ms}}}
+                  api: {image: 'app:%1$d', deploy: {update_config: {monitor: 1ms, failure_action: pause}}}
+                  db: {image: 'app:%1$d', volumes: ['data:/data'], deploy: {update_config: {monitor: 1ms}}}
+                volumes: {data: {}}
+                """;
+        Path file = Files.writeString(directory.resolve("actions.yml"), services.formatted(1));
+        String options = " --resolve-image never -c " + file + " other";
+        assertThat(run(0, "diff" + options)).doesNotContain("On failure");
+        run(0, "deploy" + options);
+        Files.writeString(file, services.formatted(2));
+
+        assertThat(run(0, "diff" + options))
+                .contains(
+                        "On failure: roll back web (the default)\n",
+                        "On failure: pause api (failure_action)\n",
+                        "On failure: keep the new image of db once it has started");
+    }
+
+    @Test
     void aRepeatedRollbackChangesNothingAndToGoesAnywhere() throws IOException {
         run(0, deploy("app:2", "first"));
         run(0, deploy("app:3", "first"));

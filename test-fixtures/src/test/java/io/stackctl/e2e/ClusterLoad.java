@@ -68,9 +68,10 @@ final class ClusterLoad implements AutoCloseable {
         deploy(order, replicas);
     }
 
-    /** Deploys a version whose process exits immediately, and which never passes its health check. */
+    /** Deploys a version whose process exits immediately, and which never passes its health check. Its failure pauses the update. */
     CliRun deployBroken(int replicas) {
         String broken = file("stop-first", replicas)
+                .replace("update_config: {parallelism: 2,", "update_config: {failure_action: pause, parallelism: 2,")
                 .replaceFirst("command: .*", "command: [sh, -c, exit 3]\n    healthcheck: {test: exit 1}");
         return cluster.deploy(cluster.leader(), STACK, broken);
     }

@@ -32,7 +32,7 @@ class FailedReleaseGuideTest {
                             .code())
                     .isZero();
             node.write("shop.yml", file.formatted("echo no such table; exit 9"));
-            assertThat(node.shell(deploy).code()).isEqualTo(4);
+            assertThat(node.shell(deploy + " --on-failure pause").code()).isEqualTo(4);
 
             var codes = new ArrayList<Integer>();
             var output = new StringBuilder();

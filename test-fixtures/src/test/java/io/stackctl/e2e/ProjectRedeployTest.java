@@ -45,7 +45,7 @@ class ProjectRedeployTest {
         good("deploy", "--project", "-c", migrating(2, 0), STACK);
         assertThat(inApp("cat /tmp/seen /state/schema")).isEqualTo("1 2 1 2 2");
 
-        var failed = SHARED.host().query("deploy", "--project", "-c", migrating(3, 7), STACK);
+        var failed = SHARED.host().query("deploy", "--project", "--on-failure=pause", "-c", migrating(3, 7), STACK);
         assertThat(failed.code()).as(failed.all()).isEqualTo(4);
         assertThat(failed.all()).contains("exit 7", "held back by depends_on migrate");
         assertThat(inApp("echo $RELEASE")).isEqualTo("2");

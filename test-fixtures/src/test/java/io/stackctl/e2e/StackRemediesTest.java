@@ -75,8 +75,9 @@ class StackRemediesTest {
     }
 
     private String broken(String image) throws IOException {
-        return web("image: " + image
-                + ", deploy: {replicas: 2, update_config: {monitor: 1m}, rollback_config: {monitor: 1ms}}");
+        return web(
+                "image: " + image
+                        + ", deploy: {replicas: 2, update_config: {monitor: 1m, failure_action: pause}, rollback_config: {monitor: 1ms}}");
     }
 
     private void assertRuns(String image) {

@@ -3,6 +3,7 @@ package io.stackctl.wire;
 import io.stackctl.plan.DataLoss;
 import io.stackctl.plan.Drift;
 import io.stackctl.plan.Effect;
+import io.stackctl.plan.FailureAction;
 import io.stackctl.plan.FieldChange;
 import io.stackctl.plan.FieldId;
 import io.stackctl.plan.ObjectKind;
@@ -14,6 +15,8 @@ import io.stackctl.spec.Rollout;
 import io.stackctl.wire.proto.DataLossMessage;
 import io.stackctl.wire.proto.DriftMessage;
 import io.stackctl.wire.proto.EffectMessage;
+import io.stackctl.wire.proto.FailureActionMessage;
+import io.stackctl.wire.proto.FailureReasonMessage;
 import io.stackctl.wire.proto.FieldChangeMessage;
 import io.stackctl.wire.proto.FieldKindMessage;
 import io.stackctl.wire.proto.InPlaceMessage;
@@ -34,6 +37,9 @@ import java.util.Optional;
 public final class PlanCodec {
     private static final EnumTable<FieldId.Kind, FieldKindMessage> FIELD_KIND =
             EnumTable.of(FieldId.Kind.class, FieldKindMessage.class, "FIELD_KIND_");
+
+    private static final EnumTable<FailureAction.Reason, FailureReasonMessage> FAILURE_REASON =
+            EnumTable.of(FailureAction.Reason.class, FailureReasonMessage.class, "FAILURE_REASON_");
 
     private PlanCodec() {}
 
@@ -63,6 +69,11 @@ public final class PlanCodec {
                         .addAllNewNodes(volume.newNodes())));
         plan.dataLoss().forEach(loss -> message.addDataLoss(toMessage(loss)));
         message.addAllHazards(HazardCodec.toMessages(plan.hazards()));
+        plan.failureActions()
+                .forEach(action -> message.addFailureActions(FailureActionMessage.newBuilder()
+                        .setService(action.service())
+                        .setAction(RolloutCodec.ON_FAILURE.toMessage(action.action()))
+                        .setReason(FAILURE_REASON.toMessage(action.reason()))));
         return message.build();
     }
 
@@ -90,7 +101,15 @@ public final class PlanCodec {
                 List.of(),
                 List.of(),
                 Decoding.each(message.getDataLossList(), PlanCodec::read),
-                HazardCodec.fromMessages(message.getHazardsList()));
+                HazardCodec.fromMessages(message.getHazardsList()),
+                Decoding.each(message.getFailureActionsList(), PlanCodec::read));
+    }
+
+    private static FailureAction read(FailureActionMessage message) throws DecodeException {
+        return new FailureAction(
+                message.getService(),
+                RolloutCodec.ON_FAILURE.fromMessage(message.getAction()),
+                FAILURE_REASON.fromMessage(message.getReason()));
     }
 
     public static DataLossMessage toMessage(DataLoss loss) {

@@ -12,7 +12,7 @@ import io.stackctl.wire.proto.RolloutOrderMessage;
 final class RolloutCodec {
     private static final EnumTable<Restart.Condition, RestartConditionMessage> CONDITION =
             EnumTable.of(Restart.Condition.class, RestartConditionMessage.class, "RESTART_CONDITION_");
-    private static final EnumTable<Rollout.OnFailure, RolloutOnFailureMessage> ON_FAILURE =
+    static final EnumTable<Rollout.OnFailure, RolloutOnFailureMessage> ON_FAILURE =
             EnumTable.of(Rollout.OnFailure.class, RolloutOnFailureMessage.class, "ROLLOUT_ON_FAILURE_");
     private static final EnumTable<Rollout.Order, RolloutOrderMessage> ORDER =
             EnumTable.of(Rollout.Order.class, RolloutOrderMessage.class, "ROLLOUT_ORDER_");

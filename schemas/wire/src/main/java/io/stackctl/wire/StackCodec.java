@@ -108,6 +108,7 @@ public final class StackCodec {
                 .setAuthor(revision.author())
                 .setMessage(revision.message())
                 .setCaller(revision.caller())
+                .addAllStartedServices(revision.started())
                 .addAllInputs(InputCodec.toMessages(revision.inputs()))
                 .setOrigin(originToMessage(revision.origin(), revision.message()))
                 .setResult(RESULT.toMessage(revision.result()));
@@ -150,7 +151,8 @@ public final class StackCodec {
                 message.hasOrigin()
                         ? origin(message.getOrigin(), message.getMessage())
                         : LegacyText.revisionOrigin(message.getNumber(), message.getMessage(), message.hasRestores()),
-                InputCodec.read(message.getInputsList()));
+                InputCodec.read(message.getInputsList()),
+                message.getStartedServicesList());
     }
 
     /** {@code text} is the revision's message. */

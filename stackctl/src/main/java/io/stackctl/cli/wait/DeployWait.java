@@ -13,6 +13,7 @@ import io.stackctl.cli.progress.Limits;
 import io.stackctl.cli.progress.ProgressEvent;
 import io.stackctl.cli.progress.ProgressPrinter;
 import io.stackctl.cli.progress.ReportBlock;
+import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.Task;
@@ -221,12 +222,28 @@ public final class DeployWait {
             case Verdict.Converged _ -> Optional.of(finishConverged());
             case Verdict.Canary(var summary) -> Optional.of(finishCanary(summary));
             case Verdict.RolledBack _ -> finishFailed(ExitCode.ROLLED_BACK, "failed and was rolled back", status);
-            case Verdict.Failed _ -> finishFailed(ExitCode.FAILED, "failed and was not rolled back", status);
+            case Verdict.Failed _ ->
+                finishFailed(
+                        ExitCode.FAILED,
+                        isPartlyRolledBack(status)
+                                ? "failed and was partly rolled back"
+                                : "failed and was not rolled back",
+                        status);
             case Verdict.Degraded(var broken) -> finishDegraded(broken, status);
             case Verdict.Superseded(long newerRevision) ->
                 finish(ExitCode.CONFLICT, awaited.supersededMessage(newerRevision));
             case Verdict.Removed _ -> finish(ExitCode.CONFLICT, awaited.removedMessage());
         };
+    }
+
+    /** Whether an automatic rollback has restored some services, and has left a failed one as it is. */
+    private static boolean isPartlyRolledBack(StackStatus status) {
+        List<Progress> all = status.services().stream()
+                .map(service -> service.service().progress())
+                .toList();
+        return status.rollbackReason().isPresent()
+                && all.stream().anyMatch(Progress.RolledBack.class::isInstance)
+                && all.stream().noneMatch(Progress::isPausedRollback);
     }
 
     private Optional<ExitCode> finishDegraded(Fault.Broken broken, StackStatus status) throws InterruptedException {

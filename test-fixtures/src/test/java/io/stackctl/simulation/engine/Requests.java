@@ -271,7 +271,8 @@ public final class Requests {
                 "",
                 Optional.empty(),
                 new RevisionOrigin.Requested(),
-                Immutable.emptyMap()));
+                Immutable.emptyMap(),
+                List.of()));
         world.leader.request(new Change.PutStack(live.withRevisions(revisions)));
     }
 

@@ -44,7 +44,9 @@ final class StackRollsBackFully implements Invariant {
                 boolean manual = !failed.specs().contains(service.spec())
                         && (failed.specs().contains(key)
                                 || Scaling.only(world.state.spec(key), world.state.spec(service)));
-                boolean keptRepair = current.message().contains("service " + service.name() + " keeps its update")
+                boolean keptRepair = (current.message().contains("service " + service.name() + " keeps its update")
+                                || world.state.spec(service).update().onFailureUnset()
+                                || current.message().contains("service " + service.name() + " is not rolled back"))
                         && current.specs().contains(service.spec());
                 Violation.unless(
                         changedSince

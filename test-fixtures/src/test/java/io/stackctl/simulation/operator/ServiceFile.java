@@ -89,6 +89,9 @@ public final class ServiceFile {
     public boolean startFirst;
     public boolean rollsBack;
 
+    /** Whether the file sets no failure action, so that the default of a deploy applies. */
+    public boolean defaultAction;
+
     /** Its mounts, as {@code VOLUME} or {@code VOLUME:TARGET}. The volume named {@code cache} is disposable. */
     public SortedSet<String> volumes = new TreeSet<>();
 
@@ -141,6 +144,7 @@ public final class ServiceFile {
         copy.reserves = reserves;
         copy.startFirst = startFirst;
         copy.rollsBack = rollsBack;
+        copy.defaultAction = defaultAction;
         copy.volumes = new TreeSet<>(volumes);
         copy.external = new TreeSet<>(external);
         copy.anonymous = anonymous;
@@ -164,7 +168,8 @@ public final class ServiceFile {
                         Duration.ofSeconds(2),
                         Images.crashesLate(Images.name(image)) ? 3 : 1,
                         Duration.ZERO))
-                .update(rollout(rollsBack ? Rollout.OnFailure.ROLLBACK : Rollout.OnFailure.PAUSE))
+                .update(rollout(rollsBack ? Rollout.OnFailure.ROLLBACK : Rollout.OnFailure.PAUSE)
+                        .withUnset(defaultAction, false))
                 .rollback(rollout(Rollout.OnFailure.PAUSE))
                 .timings(Duration.ZERO, defaultDeadline ? Defaults.PROGRESS_DEADLINE : Duration.ofSeconds(30))
                 .on(stack + "_default");
@@ -360,6 +365,6 @@ public final class ServiceFile {
                 + (project ? " project" : "") + (node.isEmpty() ? "" : " node=" + node)
                 + peers.stream().map(" with="::concat).collect(Collectors.joining())
                 + (joins.isEmpty() ? "" : " joins=" + joins) + (startFirst ? " start-first" : "")
-                + (rollsBack ? " failure_action=rollback" : "");
+                + (rollsBack ? " failure_action=rollback" : "") + (defaultAction ? " default-action" : "");
     }
 }

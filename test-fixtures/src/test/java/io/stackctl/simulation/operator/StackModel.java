@@ -436,6 +436,7 @@ public final class StackModel implements Invariant {
                         .forEach((name, wanted) -> Violation.unless(
                                 manual.everChanged.contains(name)
                                         || repaired.contains(name)
+                                        || why.contains("service " + name + " is not rolled back")
                                         || running.matches(name, wanted),
                                 "exit code 3, but %s does not run %s",
                                 name,

@@ -71,6 +71,7 @@ final class ReleaseSteps {
             case "joins" -> service.joins = option[1];
             case "reserves" -> service.reserves = true;
             case "rolls-back" -> service.rollsBack = true;
+            case "default-action" -> service.defaultAction = true;
             default -> service.kind = ServiceFile.Kind.valueOf(option[0]);
         }
     }

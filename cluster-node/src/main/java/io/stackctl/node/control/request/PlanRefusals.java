@@ -7,6 +7,7 @@ import io.stackctl.plan.Refusal.AlreadyExists;
 import io.stackctl.plan.Refusal.ContentMissing;
 import io.stackctl.plan.Refusal.ExternalMissing;
 import io.stackctl.plan.Refusal.InUse;
+import io.stackctl.plan.Refusal.KeepsDefinitions;
 import io.stackctl.plan.Refusal.ModeChange;
 import io.stackctl.plan.Refusal.NameTaken;
 import io.stackctl.plan.Refusal.NeededByRevision;
@@ -82,6 +83,7 @@ public final class PlanRefusals {
                     UnfitOption _,
                     NeededByRevision _,
                     NothingToGoBackTo _,
+                    KeepsDefinitions _,
                     RevisionNeeds _,
                     PreDeployRuns _,
                     Reserved _,

@@ -104,7 +104,7 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand, G
             names = "--on-failure",
             paramLabel = "ACTION",
             description =
-                    "Action if the deploy fails: rollback, pause or keep (default: as set in each service's update_config)")
+                    "Action if the deploy fails: rollback, pause or keep (default: each service's failure_action, or else a rollback of all that is safe to roll back)")
     private StackRevision.@Nullable OnFailure onFailure;
 
     @Option(

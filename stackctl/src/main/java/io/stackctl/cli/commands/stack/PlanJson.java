@@ -74,6 +74,15 @@ final class PlanJson {
                                         .put("tasks", Value.of(waiting.tasks()))
                                         .put("reason", Value.of(waiting.reason()))
                                         .value()));
+        json.put(
+                "on_failure",
+                items(
+                        plan.failureActions(),
+                        action -> new PlanJson()
+                                .put("service", Value.of(action.service()))
+                                .put("action", Value.of(action.action().name().toLowerCase(Locale.ROOT)))
+                                .put("reason", Value.of(action.reason().name().toLowerCase(Locale.ROOT)))
+                                .value()));
         json.put("rehearsal", preview.forecast().map(PlanJson::rehearsal).orElseGet(Value::nothing));
         json.put("downtime", downtime(preview.downtime()));
         return Json.indented(json.value()) + "\n";

@@ -121,6 +121,7 @@ public final class PlanPrinter {
         addDrift();
         lines.addAll(notes);
         addVolumes();
+        lines.addAll(FailureActionText.lines(plan));
         lines.addAll(forecast.placement());
         addDowntime();
         lines.addAll(sections);

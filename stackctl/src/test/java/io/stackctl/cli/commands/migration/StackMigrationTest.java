@@ -49,7 +49,8 @@ class StackMigrationTest {
                     "",
                     Optional.empty(),
                     LegacyText.revisionOrigin(1, message, false),
-                    Immutable.emptyMap()));
+                    Immutable.emptyMap(),
+                    List.of()));
             cluster.states.add(Samples.status(100, StackPhase.SETTLED));
             var out = new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8);
             var context = new CommandContext(

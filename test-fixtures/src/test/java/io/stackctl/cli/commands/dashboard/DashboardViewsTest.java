@@ -176,7 +176,7 @@ class DashboardViewsTest {
                     image: app:2
                     healthcheck: {test: [CMD, "false"]}
                     x-progress-deadline: 1s
-                    deploy: {replicas: 2, update_config: {order: start-first}}
+                    deploy: {replicas: 2, update_config: {order: start-first, failure_action: pause}}
                 """, "--detach");
         assertThat(awaitState("demo_web", "update failed").at("/health/reason").asString())
                 .contains("was not serving within x-progress-deadline");

@@ -18,7 +18,7 @@ final class ShopStack {
                   replicas: 3
                   restart_policy: {delay: 1h}
                   resources: {limits: {memory: 256M}}
-                  update_config: {order: start-first, monitor: 1ms}
+                  update_config: {order: start-first, monitor: 1ms, failure_action: pause}
                   rollback_config: {monitor: 1ms}
               db:
                 image: postgres:17

@@ -1,0 +1,110 @@
+package io.stackctl.plan;
+
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.Service;
+import io.stackctl.cluster.StackRevision;
+import io.stackctl.cluster.StopCause;
+import io.stackctl.cluster.Task;
+import io.stackctl.cluster.reason.RolloutCause;
+import io.stackctl.release.Release;
+import io.stackctl.rollout.Migrations;
+import io.stackctl.spec.FileReference;
+import io.stackctl.spec.Restart;
+import io.stackctl.spec.Rollout;
+import io.stackctl.spec.ServiceSpec;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The automatic rollback that nobody has asked for. It must not repeat any work, or bring back what a user has retired. */
+final class DefaultRollback {
+    private final Release release;
+    private final ClusterState state;
+    private final StackRevision target;
+    private final List<Service> failed;
+
+    private DefaultRollback(Release release, List<Service> failed) {
+        this.release = release;
+        this.state = release.cluster();
+        this.target = release.rollbackTarget().orElseThrow();
+        this.failed = failed;
+    }
+
+    /** Empty if the deploy asks for the rollback, or a service that has failed, or that waits for one, does. */
+    static Optional<DefaultRollback> of(Release release) {
+        ClusterState state = release.cluster();
+        List<Service> failed = release.services()
+                .filter(service -> Release.failure(service).isPresent())
+                .toList();
+        boolean byDefault = failed.stream().map(state::spec).anyMatch(release::usesDefaultAction);
+        boolean asked = release.services()
+                .filter(service -> state.spec(service).update().onFailure() == Rollout.OnFailure.ROLLBACK
+                        && release.changes(service.id()))
+                .anyMatch(service -> failed.contains(service)
+                        || KeptServices.dependencies(release, service).stream().anyMatch(failed::contains));
+        return byDefault && !asked ? Optional.of(new DefaultRollback(release, failed)) : Optional.empty();
+    }
+
+    /** Whether a service that uses the secret has failed by itself, and returns to its earlier definition. */
+    boolean restores(FileReference secret, KeptServices kept) {
+        return failed.stream()
+                .filter(service -> !kept.contains(service)
+                        && !(Release.failure(service).orElseThrow().cause() instanceof RolloutCause.DependencyFailed))
+                .flatMap(service -> Stream.concat(Stream.of(state.spec(service)), earlierSpec(service).stream()))
+                .flatMap(spec -> spec.container().secrets().stream())
+                .anyMatch(used -> used.name().equals(secret.name()));
+    }
+
+    /** Present if the service gets its earlier definition, but must not run it. */
+    Optional<StopCause> stopCause(Service live) {
+        if (live.stopped()) {
+            return Optional.empty();
+        }
+        if (runsOnce(live)) {
+            return Optional.of(new StopCause.AwaitsDeploy());
+        }
+        return Optional.of(StopCause.BY_USER)
+                .filter(_ -> release.revision().started().contains(live.name()));
+    }
+
+    /** Whether the service is a job or a migration, which a change of its definition runs again. */
+    boolean runsOnce(Service live) {
+        ServiceSpec earlier = earlierSpec(live).orElseGet(() -> state.spec(live));
+        if (earlier.schedule().isPresent()) {
+            return false;
+        }
+        return earlier.mode().job()
+                || (earlier.restart().condition() != Restart.Condition.ANY
+                        && (Migrations.isMigration(state, live) || hasCompleted(live, earlier)));
+    }
+
+    /** If no service awaits a one-off command, only its last run shows that it is meant to exit. */
+    private boolean hasCompleted(Service live, ServiceSpec earlier) {
+        return earlier.ports().isEmpty()
+                && tasks(live)
+                        .filter(task ->
+                                task.createdAt().isBefore(release.revision().at())
+                                        && earlier.keepsTasksOf(state.spec(task.spec())))
+                        .max(Comparator.comparing(Task::creationOrder))
+                        .filter(last -> last.phase() == Phase.COMPLETE)
+                        .isPresent();
+    }
+
+    /** Whether the service may have started a task for the release. */
+    boolean hasBegun(Service live) {
+        return tasks(live)
+                .filter(task -> !task.createdAt().isBefore(release.revision().at())
+                        || (release.changes(live.id()) && task.version().equals(live.version())))
+                .anyMatch(UpgradedData::mayHaveStarted);
+    }
+
+    private Stream<Task> tasks(Service live) {
+        return state.tasks().of(live.id()).values();
+    }
+
+    private Optional<ServiceSpec> earlierSpec(Service live) {
+        return target.specOf(live.id()).map(state::spec);
+    }
+}

@@ -1,0 +1,363 @@
+package io.stackctl.simulation.scenario;
+
+import static io.stackctl.simulation.scenario.ReleaseSteps.file;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stackctl.cluster.Service;
+import io.stackctl.cluster.Serving;
+import io.stackctl.cluster.StackRevision;
+import io.stackctl.cluster.StackRevision.OnFailure;
+import io.stackctl.cluster.Task;
+import io.stackctl.plan.ServiceOperations.Operation;
+import io.stackctl.release.Release;
+import io.stackctl.report.Verdict;
+import io.stackctl.simulation.engine.World;
+import io.stackctl.simulation.operator.OperatorCommand;
+import io.stackctl.simulation.operator.OperatorScenario;
+import io.stackctl.simulation.operator.StackFile;
+import io.stackctl.spec.FileReference;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A release whose file sets no failure action is rolled back, as far as that can hurt no data. */
+class DefaultRollbackTest {
+    private static final OperatorCommand ROLLBACK = new OperatorCommand.Rollback("a", 0);
+    private static final String AFTER_DB = " depends_on=db condition=HEALTHY";
+    private static final String AFTER_MIGRATION = " depends_on=migrate condition=COMPLETED";
+
+    private final ReleaseSteps steps = new ReleaseSteps(OperatorScenario.ofNodes(1));
+    private final World world = steps.world;
+
+    /** Each start of a task that the steps have seen, as {@code SERVICE IMAGE}. */
+    private final List<String> starts = new ArrayList<>();
+
+    private final Set<String> started = new HashSet<>();
+
+    @AfterEach
+    void rmLeavesNothing() {
+        steps.scenario.finish();
+    }
+
+    @Test
+    void aBadReleaseIsRolledBack() {
+        deploy(unset("web good:1"));
+
+        assertThat(deploy(unset("web broken:2"))).isInstanceOf(Verdict.RolledBack.class);
+        assertThat(serving("a_web")).containsExactly("good:1");
+    }
+
+    @Test
+    void aFirstDeployAndItsSuccessorsOnlyPause() {
+        assertThat(deploy(unset("web broken:1"))).isInstanceOf(Verdict.Failed.class);
+        assertThat(deploy(unset("web broken:2"))).isInstanceOf(Verdict.Failed.class);
+        assertThat(image("a_web")).isEqualTo("broken:2");
+    }
+
+    @Test
+    void aNewServiceThatNeverComesUpIsRemoved() {
+        deploy(unset("web good:1"));
+
+        assertThat(deploy(unset("web good:2"), unset("extra broken:3"))).isInstanceOf(Verdict.RolledBack.class);
+        assertThat(steps.services()).containsExactly("a_web good:1 x1");
+    }
+
+    @Test
+    void anUpgradedDatabaseStaysUntilARollbackNamesTheRevision() {
+        deploy(db("good:1"), unset("web good:10" + AFTER_DB));
+
+        assertThat(deploy(db("good:2"), unset("web broken:11" + AFTER_DB))).isInstanceOf(Verdict.RolledBack.class);
+        assertThat(serving("a_web")).containsExactly("good:10");
+        assertThat(revision().message())
+                .contains("a_db is not rolled back", "volume a_data", "failure_action: rollback", "--to 1 a");
+
+        steps.accepted(ROLLBACK);
+        steps.outcome();
+        assertThat(serving("a_db")).containsExactly("good:2");
+
+        steps.accepted(new OperatorCommand.Rollback("a", 1));
+        steps.outcome();
+        assertThat(serving("a_db")).containsExactly("good:1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"good:10", "good:11"})
+    void aDatabaseThatFailsOnItsDataNeedsAnAbort(String web) {
+        deploy(db("good:1"), unset("web good:10"));
+
+        assertThat(deploy(db("broken:2"), unset("web " + web))).isInstanceOf(Verdict.Failed.class);
+        assertThat(serving("a_web")).containsExactly("good:10");
+        assertThat(steps.refused(ROLLBACK)).contains("a_db is not rolled back");
+
+        steps.accepted(new OperatorCommand.Abort("a"));
+        steps.outcome();
+        assertThat(serving("a_db")).containsExactly("good:1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "missing:2 volume=data",
+                "broken:2 volume=data read-only",
+                "broken:2 volume=cache",
+                "broken:2 volume=data rolls-back"
+            })
+    void aDatabaseIsRolledBackIfThatHurtsNoDataOrItsFileAllowsIt(String release) {
+        deploy(unset("db " + release.replaceFirst("\\S+", "good:1")));
+
+        assertThat(deploy(unset("db " + release))).isInstanceOf(Verdict.RolledBack.class);
+        assertThat(serving("a_db")).containsExactly("good:1");
+    }
+
+    @Test
+    void theOptionRollsBackADatabaseToo() {
+        deploy(db("good:1"));
+
+        steps.accepted(new OperatorCommand.Deploy(
+                file("a", db("broken:2")), true, 0, Optional.of(OnFailure.ROLLBACK), false, false, 0));
+
+        assertThat(steps.outcome()).isInstanceOf(Verdict.RolledBack.class);
+        assertThat(serving("a_db")).containsExactly("good:1");
+    }
+
+    @Test
+    void theRollbackOfAnotherServiceSparesTheDatabase() {
+        deploy(db("good:1"), "web good:10 rolls-back" + AFTER_DB);
+
+        assertThat(deploy(db("good:2"), "web broken:11 rolls-back" + AFTER_DB)).isInstanceOf(Verdict.RolledBack.class);
+        assertThat(serving("a_db")).containsExactly("good:2");
+    }
+
+    @Test
+    void aRenamedDatabaseDoesNotHandItsDataBack() {
+        deploy(db("good:1"));
+
+        assertThat(deploy(unset("postgres broken:2 volume=data was=db"))).isInstanceOf(Verdict.Failed.class);
+        assertThat(starts).containsOnlyOnce("a_db good:1");
+
+        steps.accepted(new OperatorCommand.Abort("a"));
+        steps.outcome();
+        assertThat(serving("a_db")).containsExactly("good:1");
+    }
+
+    @Test
+    void aRenamedDatabaseThatNeverStartedIsRolledBack() {
+        deploy(db("good:1"));
+
+        assertThat(deploy(unset("postgres missing:2 volume=data was=db"))).isInstanceOf(Verdict.RolledBack.class);
+        assertThat(serving("a_db")).containsExactly("good:1");
+    }
+
+    @Test
+    void anUpdateThatJoinsTheReleaseDoesNotEndTheProtection() {
+        deploy(db("good:1"));
+        deploy(db("broken:2"));
+        steps.accepted(new OperatorCommand.Update("a", "db", "broken:3", 0));
+        steps.scenario.comesToRest();
+
+        assertThat(steps.refused(ROLLBACK)).contains("a_db is not rolled back");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {" lifecycle one-shot", " one-shot", " JOB"})
+    void noOldMigrationRuns(String kind) {
+        String lifecycle = kind.contains("lifecycle") ? " lifecycle" : "";
+        String api = "api %s" + lifecycle;
+        String migrate = "migrate %s depends_on=api condition=HEALTHY" + kind;
+        String web = "web %s" + AFTER_MIGRATION + lifecycle;
+        deploy(unset(api.formatted("good:1")), unset(migrate.formatted("batch:1")), unset(web.formatted("good:10")));
+        starts.clear();
+
+        assertThat(deploy(
+                        unset(api.formatted("broken:2")),
+                        unset(migrate.formatted("batch:2")),
+                        unset(web.formatted("good:11"))))
+                .isInstanceOf(Verdict.RolledBack.class);
+        assertThat(starts).noneMatch(start -> start.startsWith("a_migrate"));
+
+        assertThat(deploy(
+                        unset(api.formatted("good:3")),
+                        unset(migrate.formatted("batch:3")),
+                        unset(web.formatted("broken:12"))))
+                .isInstanceOf(Verdict.RolledBack.class);
+        steps.accepted(ROLLBACK);
+        observe(Duration.ofSeconds(20));
+        assertThat(starts).contains("a_migrate batch:3");
+
+        assertThat(deploy(
+                        unset(api.formatted("good:4")),
+                        unset(migrate.formatted("broken:4")),
+                        unset(web.formatted("good:13"))))
+                .isInstanceOf(Verdict.Failed.class);
+        assertThat(serving("a_web")).containsExactly("good:10");
+        assertThat(starts).doesNotContain("a_migrate batch:1", "a_web good:13").containsOnlyOnce("a_migrate batch:3");
+
+        assertThat(deploy(
+                        unset(api.formatted("good:1")),
+                        unset(migrate.formatted("batch:5")),
+                        unset(web.formatted("good:14"))))
+                .isInstanceOf(Verdict.Converged.class);
+    }
+
+    @Test
+    void aServiceThatWasStoppedDoesNotStartItsOldVersion() {
+        deploy(unset("web good:1"), unset("other good:2"));
+        steps.accepted(new OperatorCommand.Operate(Operation.STOP, "a", "web"));
+        steps.scenario.comesToRest();
+        starts.clear();
+
+        steps.accepted(
+                command(file("a", unset("web broken:3"), unset("other good:2"))).asUp());
+
+        assertThat(outcome()).isInstanceOf(Verdict.RolledBack.class);
+        assertThat(service("a_web").isStoppedByUser()).isTrue();
+        assertThat(image("a_web")).isEqualTo("good:1");
+        assertThat(starts).doesNotContain("a_web good:1");
+    }
+
+    @Test
+    void aServiceThatSetsPauseIsLeftAlone() {
+        deploy(unset("web good:1"), "api good:10");
+
+        assertThat(deploy(unset("web broken:2"), "api good:11")).isInstanceOf(Verdict.RolledBack.class);
+        assertThat(serving("a_web")).containsExactly("good:1");
+        assertThat(serving("a_api")).containsOnly("good:11");
+    }
+
+    @Test
+    void theFailureOfAServiceThatSetsPauseRollsNothingBack() {
+        deploy("db good:1", unset("web good:10" + AFTER_DB));
+
+        assertThat(deploy("db broken:2", unset("web good:11" + AFTER_DB))).isInstanceOf(Verdict.Failed.class);
+        assertThat(revision().restores()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aSecretIsRestoredOnlyIfOneOfItsUsersFailed(boolean userFails) {
+        String web = "web %s" + (userFails ? " secret" : "");
+        deploy(unset(web.formatted("good:1")), unset("api good:10 secret"));
+        List<FileReference> earlier = secrets("a_api");
+        StackFile bad = file("a", unset(web.formatted("broken:2")), unset("api good:11 secret"));
+
+        steps.accepted(command(new StackFile("a", bad.services(), 1, false)));
+        assertThat(outcome()).isInstanceOf(Verdict.RolledBack.class);
+        steps.accepted(ROLLBACK);
+        steps.outcome();
+
+        assertThat(serving("a_api")).containsExactly("good:10");
+        assertThat(secrets("a_api").equals(earlier)).isEqualTo(userFails);
+    }
+
+    static IntStream seeds() {
+        return IntStream.range(0, Integer.getInteger("simulation.seeds", 8));
+    }
+
+    /** Deploys and plain rollbacks interrupt each other at any moment. The operator does not roll back a converged release. */
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void aDatabaseNeverReturnsToAnOlderImage(int seed) {
+        var random = new Random(seed * 7919L);
+        List<String> behaviors = List.of("good", "good", "broken", "missing", "hanging");
+        deploy(db("good:1"), unset("web good:100"));
+        for (int release = 2; release < 10; release++) {
+            String web = "web " + behaviors.get(random.nextInt(behaviors.size())) + ":" + (100 + release)
+                    + (random.nextBoolean() ? AFTER_DB : "");
+            String db = behaviors.get(random.nextInt(behaviors.size())) + ":" + release;
+            steps.accepted(command(file("a", db(db), unset(web))));
+            for (int attempt = 0; attempt < 3; attempt++) {
+                observe(Duration.ofMillis(100 + random.nextInt(random.nextBoolean() ? 3_000 : 30_000)));
+                if (random.nextBoolean()
+                        && (revision().result() != StackRevision.Result.SETTLED
+                                || revision().restores().isPresent())) {
+                    var _ = steps.scenario.operator.run(ROLLBACK);
+                }
+            }
+        }
+        observe(Duration.ofMinutes(1));
+
+        assertThat(starts.stream()
+                        .filter(start -> start.startsWith("a_db"))
+                        .map(start -> Integer.valueOf(start.replaceFirst(".*:", "")))
+                        .toList())
+                .isSorted();
+    }
+
+    private static String unset(String service) {
+        return service + " replicas=1 default-action";
+    }
+
+    private static String db(String image) {
+        return unset("db " + image + " volume=data");
+    }
+
+    private static OperatorCommand.Deploy command(StackFile file) {
+        return new OperatorCommand.Deploy(file, true, 0, Optional.empty(), false, false, 0);
+    }
+
+    private Verdict deploy(String... services) {
+        steps.accepted(command(file("a", services)));
+        return outcome();
+    }
+
+    private Verdict outcome() {
+        observe(Duration.ofMinutes(1));
+        return steps.outcome();
+    }
+
+    private void observe(Duration time) {
+        Duration step = Duration.ofMillis(100);
+        for (long left = time.dividedBy(step); left > 0; left--) {
+            world.settle(step);
+            for (Service service : world.state.services()) {
+                tasks(service)
+                        .filter(task -> task.status().runningSince().isPresent()
+                                || task.status().exitCode().isPresent())
+                        .filter(task -> started.add(task.id().value()))
+                        .forEach(task -> starts.add(service.name() + " " + image(task)));
+            }
+        }
+    }
+
+    private Service service(String name) {
+        return world.service(name).orElseThrow();
+    }
+
+    private StackRevision revision() {
+        return Release.of(world.state, service("a_web")).orElseThrow().revision();
+    }
+
+    private List<FileReference> secrets(String name) {
+        return world.state.spec(service(name)).container().secrets();
+    }
+
+    private String image(String name) {
+        return world.state.spec(service(name)).container().image();
+    }
+
+    private String image(Task task) {
+        return world.state.spec(task.spec()).container().image();
+    }
+
+    private Stream<Task> tasks(Service service) {
+        return world.state.tasks().of(service.id()).values();
+    }
+
+    private List<String> serving(String name) {
+        return tasks(service(name))
+                .filter(task -> task.alive() && task.serving() instanceof Serving.InRotation)
+                .map(this::image)
+                .toList();
+    }
+}
