@@ -129,6 +129,7 @@ public record Node(
      * @param networks the host's addresses and routes; empty if they are unknown
      * @param syncError why the node does not apply DNS and load balancer updates; empty if the node is in sync
      * @param version the daemon's version; empty if it is unknown
+     * @param tooLargeToDouble the services for which it lacks the memory to run a second copy of a task
      */
     public record Description(
             String hostname,
@@ -144,10 +145,12 @@ public record Node(
             HostNetworks networks,
             List<AttachedContainer> attached,
             String syncError,
-            String version) {
+            String version,
+            List<ServiceId> tooLargeToDouble) {
         public Description {
             generic = Immutable.sorted((Map<String, Long>) generic);
             attached = List.copyOf(attached);
+            tooLargeToDouble = List.copyOf(tooLargeToDouble);
         }
 
         public Description(
@@ -172,7 +175,8 @@ public record Node(
                     HostNetworks.NONE,
                     List.of(),
                     "",
-                    "");
+                    "",
+                    List.of());
         }
 
         public Description withHeap(long bytes) {
@@ -198,6 +202,10 @@ public record Node(
 
         public Description withSyncError(String cause) {
             return NodeDescriptionCopy.of(this).syncError(cause).build();
+        }
+
+        public Description withTooLargeToDouble(List<ServiceId> services) {
+            return NodeDescriptionCopy.of(this).tooLargeToDouble(services).build();
         }
 
         public Description withVersion(String daemonVersion) {

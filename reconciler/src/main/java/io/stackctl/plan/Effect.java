@@ -1,6 +1,8 @@
 package io.stackctl.plan;
 
+import io.stackctl.rollout.OrderReason;
 import io.stackctl.spec.Rollout;
+import java.util.Optional;
 
 /** The effect of a change on running tasks and objects. */
 public sealed interface Effect {
@@ -13,8 +15,28 @@ public sealed interface Effect {
      * @param parallelism the number of slots updated at once; 0 means all
      * @param forcedStopFirst whether start-first is overridden because a new task needs a resource that the old task
      *     holds
+     * @param defaultReason why the cluster chose the order; empty if the spec sets it
      */
-    record TasksReplaced(int tasks, Rollout.Order order, int parallelism, boolean forcedStopFirst) implements Effect {}
+    record TasksReplaced(
+            int tasks,
+            Rollout.Order order,
+            int parallelism,
+            boolean forcedStopFirst,
+            Optional<OrderReason> defaultReason)
+            implements Effect {
+        /** For an order that the cluster did not choose. */
+        public TasksReplaced(int tasks, Rollout.Order order, int parallelism, boolean forcedStopFirst) {
+            this(tasks, order, parallelism, forcedStopFirst, Optional.empty());
+        }
+
+        public TasksReplaced withForcedStopFirst(boolean forced) {
+            return new TasksReplaced(tasks, order, parallelism, forced, defaultReason);
+        }
+
+        TasksReplaced withDefaultOrder(OrderReason reason) {
+            return new TasksReplaced(tasks, reason.order(), parallelism, forcedStopFirst, Optional.of(reason));
+        }
+    }
 
     /** Only the number of tasks changes. */
     record Scaled(int from, int to) implements Effect {}

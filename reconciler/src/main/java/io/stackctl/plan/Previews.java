@@ -4,16 +4,20 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Limits;
 import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskId;
 import io.stackctl.cluster.TaskKey;
+import io.stackctl.rollout.DefaultOrder;
+import io.stackctl.rollout.OrderReason;
 import io.stackctl.schedule.Group;
 import io.stackctl.schedule.NodeLoads;
 import io.stackctl.schedule.Placements;
 import io.stackctl.schedule.Scheduler;
 import io.stackctl.schedule.SlotTasks;
 import io.stackctl.spec.Rollout;
+import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.project.Colocation;
 import io.stackctl.volume.VolumeMount;
 import io.stackctl.volume.VolumeReasons;
@@ -39,7 +43,7 @@ final class Previews {
         this.volumes = new VolumeScheduler(VolumeCheck.withoutPruned(draft, after));
     }
 
-    /** Returns the steps, marking the start-first updates that must stop the old task first. */
+    /** Returns the steps with their default orders, marking the start-first updates that must stop the old task first. */
     static List<PlanStep> steps(PlanDraft draft, ClusterState after) {
         var previews = new Previews(draft, after);
         return draft.steps.stream().map(previews::step).toList();
@@ -50,16 +54,34 @@ final class Previews {
     }
 
     private PlanStep step(PlanStep step) {
-        if (step instanceof PlanStep.Change(var subject, var fields, Effect.TasksReplaced effect)
-                && effect.order() == Rollout.Order.START_FIRST
-                && draft.planned.stream()
-                        .anyMatch(planned -> planned.after().name().equals(subject.name()) && mustStopFirst(planned))) {
-            return new PlanStep.Change(
-                    subject,
-                    fields,
-                    new Effect.TasksReplaced(effect.tasks(), effect.order(), effect.parallelism(), true));
+        if (!(step instanceof PlanStep.Change(var subject, var fields, Effect.TasksReplaced effect))) {
+            return step;
         }
-        return step;
+        return draft.planned.stream()
+                .filter(planned -> planned.after().name().equals(subject.name()))
+                .findFirst()
+                .<PlanStep>map(planned -> new PlanStep.Change(subject, fields, withOrder(effect, planned)))
+                .orElse(step);
+    }
+
+    private Effect withOrder(Effect.TasksReplaced effect, PlannedService planned) {
+        Effect.TasksReplaced ordered =
+                defaultReason(planned).map(effect::withDefaultOrder).orElse(effect);
+        return ordered.withForcedStopFirst(ordered.order() == Rollout.Order.START_FIRST && mustStopFirst(planned));
+    }
+
+    /** The tasks may differ, for example in their nodes' memory. One that stops first then speaks for the service. */
+    private Optional<OrderReason> defaultReason(PlannedService planned) {
+        ServiceSpec spec = planned.spec();
+        Rollout policy = planned.after().progress().isRollingBack() ? spec.rollback() : spec.update();
+        if (!policy.orderUnset()) {
+            return Optional.empty();
+        }
+        return TaskCounts.live(after, planned.after())
+                .filter(task -> task.phase().compareTo(Phase.STARTING) >= 0)
+                .limit(Limits.SLOTS_LOOKED_AT)
+                .map(new DefaultOrder(after, planned.after(), spec)::of)
+                .max(Comparator.comparing(reason -> reason.order() == Rollout.Order.STOP_FIRST));
     }
 
     private boolean mustStopFirst(PlannedService planned) {

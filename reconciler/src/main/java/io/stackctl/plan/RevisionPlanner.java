@@ -342,7 +342,11 @@ final class RevisionPlanner {
         draft.changes.add(new Change.PutStack(Restoration.revised(stack, revision)));
         var warnings = new ArrayList<>(RollbackWarnings.of(draft, stack, target));
         if (!automatic) {
-            warnings.addAll(ChangeWarnings.of(draft, state.with(draft.changes), requestedSpecs));
+            ClusterState after = state.with(draft.changes);
+            warnings.addAll(ChangeWarnings.of(draft, after, requestedSpecs));
+            List<PlanStep> previewed = Previews.steps(draft, after);
+            draft.steps.clear();
+            draft.steps.addAll(previewed);
         }
         warnings.addAll(unrestored);
         KeptLabels.warning(state, target).ifPresent(warnings::add);

@@ -214,8 +214,9 @@ final class Evacuator implements Stage {
      */
     private static Optional<TaskId> predecessor(TickDraft draft, Service service, ReplacementGate gate, Task old) {
         // The replacement may keep the old task's spec, whose volumes can rule out start-first.
-        boolean startFirst = Replacement.startsFirst(draft, service, old, gate.order())
-                && draft.spec(old).order(draft.spec(service).update()) == Rollout.Order.START_FIRST
+        boolean startFirst = Replacement.startsFirst(draft, service, old, gate.policy())
+                && (gate.policy().orderUnset()
+                        || draft.spec(old).order(draft.spec(service).update()) == Rollout.Order.START_FIRST)
                 && !draft.isLost(old.node());
         return startFirst ? Optional.empty() : Optional.of(old.id());
     }

@@ -10,10 +10,12 @@ import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskId;
+import io.stackctl.rollout.DefaultOrder;
 import io.stackctl.rollout.SlotUpdates;
 import io.stackctl.schedule.Constraints;
 import io.stackctl.schedule.SlotTasks;
 import io.stackctl.spec.Rollout;
+import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.archive.ArchiveConfigs;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -66,7 +68,11 @@ final class Replacement {
     }
 
     /** Whether the replacement runs beside the old task. */
-    static boolean startsFirst(TickDraft draft, Service service, Task old, Rollout.Order order) {
+    static boolean startsFirst(TickDraft draft, Service service, Task old, Rollout policy) {
+        ServiceSpec spec = draft.spec(service);
+        Rollout.Order order = policy.orderUnset()
+                ? new DefaultOrder(draft.state(), service, spec).of(old).order()
+                : spec.order(policy);
         return order == Rollout.Order.START_FIRST
                 // No task starts beside a leased one, even if the update removes the lease.
                 && draft.spec(old).timings().lease().isEmpty()
@@ -82,10 +88,10 @@ final class Replacement {
      * Atomically puts a new task into the slot. The best old task stays until the new task can take over; tasks that
      * are not running stop immediately.
      */
-    static void replace(TickDraft draft, Service service, SlotTasks slotTasks, Rollout.Order order, Attempts attempts) {
+    static void replace(TickDraft draft, Service service, SlotTasks slotTasks, Rollout policy, Attempts attempts) {
         var old = bestTask(slotTasks);
         boolean keepsOld = old.filter(Replacement::isStartingOrRunning).isPresent();
-        boolean startFirst = keepsOld && startsFirst(draft, service, old.orElseThrow(), order);
+        boolean startFirst = keepsOld && startsFirst(draft, service, old.orElseThrow(), policy);
         Optional<TaskId> after = startFirst
                 ? Optional.empty()
                 : Optional.of(old.orElse(slotTasks.newest()).id());

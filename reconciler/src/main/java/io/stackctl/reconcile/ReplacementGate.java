@@ -177,12 +177,8 @@ final class ReplacementGate {
                         draft, service, ProgressDeadline.of(draft.spec(service), slotTasks, task));
     }
 
-    /** The order of the service's current spec, which may be newer than that of its tasks. */
-    Rollout.Order order() {
-        return draft.spec(service).order(policy());
-    }
-
-    private Rollout policy() {
+    /** The settings of the service's current spec, which may be newer than that of its tasks. */
+    Rollout policy() {
         return service.progress() instanceof Progress.Rolling rolling
                 ? RolloutMonitor.policy(draft, service, rolling)
                 : draft.spec(service).update();
@@ -243,7 +239,12 @@ final class ReplacementGate {
 
     /** As within a slot, the new tasks are prepared before the old ones stop. */
     private boolean mayStopFirst(Slots slots, List<SlotTasks> leaving) {
-        return order() == Rollout.Order.STOP_FIRST
+        boolean stopsFirst = policy().orderUnset()
+                ? leaving.stream()
+                        .noneMatch(slot -> Replacement.startsFirst(
+                                draft, service, slot.occupants().getFirst(), policy()))
+                : draft.spec(service).order(policy()) == Rollout.Order.STOP_FIRST;
+        return stopsFirst
                 && Math.max(leaving.size(), slots.kept().size()) <= ReplacementBudget.freeSlots(policy(), 0)
                 && slots.missing().isEmpty()
                 && slots.kept().stream()

@@ -323,7 +323,7 @@ final class RolloutStep {
         if (limit <= 0) {
             return;
         }
-        Rollout.Order order = draft.spec(service).order(policy);
+
         var broken = new BrokenSlots(draft, service);
         var brokenFirst = new ArrayList<>(outdated);
         // A crash-looping task may be serving at this moment.
@@ -334,7 +334,7 @@ final class RolloutStep {
                 .thenComparing(slotTasks -> Replacement.isOnDrainedNode(draft, slotTasks)
                         == service.canary().isPresent()));
         for (SlotTasks slotTasks : brokenFirst.subList(0, Math.min(limit, brokenFirst.size()))) {
-            Replacement.replace(draft, service, slotTasks, order, broken.attemptsOfReplacement(slotTasks));
+            Replacement.replace(draft, service, slotTasks, policy, broken.attemptsOfReplacement(slotTasks));
         }
     }
 }

@@ -67,7 +67,7 @@ final class SurplusReplicas {
 
     private boolean canBridgeUpdate(Task task) {
         return OutdatedTasks.isOutdated(draft, service, task)
-                && !Replacement.startsFirst(draft, service, task, spec.order(policy))
+                && !Replacement.startsFirst(draft, service, task, policy)
                 && !sharesStorageWithOnlyReplica(task);
     }
 

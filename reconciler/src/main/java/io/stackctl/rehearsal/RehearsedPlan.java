@@ -154,9 +154,6 @@ public record RehearsedPlan(StackPlan plan, Forecast forecast) {
             return step;
         }
         boolean forced = stoppedFirst.contains(subject.name());
-        return new PlanStep.Change(
-                subject,
-                fields,
-                new Effect.TasksReplaced(effect.tasks(), effect.order(), effect.parallelism(), forced));
+        return new PlanStep.Change(subject, fields, effect.withForcedStopFirst(forced));
     }
 }

@@ -43,7 +43,7 @@ class ClusterHeldConnectionsTest {
                     image: %1$s
                     environment: {LATE: "8", VERSION: "%2$d"}
                     ports: [{target: 80, published: 8080, x-park: 60s}]
-                    deploy: {update_config: {monitor: 100ms}}
+                    deploy: {update_config: {monitor: 100ms, order: stop-first}}
                   client:
                     image: %3$s
                     command: [sh, -c, 'while :; do timeout 60 wget -q -O /dev/null http://web/ && echo answered || echo failed; sleep 0.1; done']

@@ -133,7 +133,7 @@ class ClusterSafeRolloutsTest {
                       replicas: 2
                       placement: {constraints: [node.labels.%1$s == yes]}
                       restart_policy: {delay: 1s}
-                      update_config: {monitor: 2s, failure_action: rollback}
+                      update_config: {monitor: 2s, order: stop-first, failure_action: rollback}
                       rollback_config: {monitor: 1s}
                 """.formatted(name, TestImages.BOX, broken.name(), LoadProgram.INSIDE, LoadProgram.mount(), port(name));
     }

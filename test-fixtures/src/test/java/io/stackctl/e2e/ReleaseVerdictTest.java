@@ -124,7 +124,7 @@ class ReleaseVerdictTest {
                     <<: *image
                     command: app %s 0.0.0.0:3000
                     networks: [%s]
-                    deploy: {endpoint_mode: %s, update_config: {monitor: 1s}, rollback_config: {monitor: 1s}}
+                    deploy: {endpoint_mode: %s, update_config: {monitor: 1s, order: stop-first}, rollback_config: {monitor: 1s}}
                 networks: {front: {}, back: {}}
                 """;
         site.deployed("cached", compose.formatted("v1", "front, back", "vip"));

@@ -107,7 +107,7 @@ public final class Agent implements AutoCloseable {
         this.worker = worker;
         this.reporter = reporter;
         this.disk = disk;
-        this.describer = new NodeDescriber(runtime, plane, path, settings.maxLogFormat());
+        this.describer = new NodeDescriber(runtime, plane, path, worker::runners, settings.maxLogFormat());
         var layers = BlobStore.in(disk.sibling("project-files"));
         worker.contents().storeLayersIn(layers);
         worker.images().users().persistTo(disk.sibling("image-users"));

@@ -2,17 +2,23 @@ package io.stackctl.node.agent;
 
 import io.stackctl.cluster.AttachedContainer;
 import io.stackctl.cluster.DataPath;
+import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.HostNetworks;
 import io.stackctl.cluster.Limits;
 import io.stackctl.cluster.Node;
+import io.stackctl.cluster.ServiceId;
+import io.stackctl.node.agent.task.TaskRunner;
 import io.stackctl.node.dataplane.DataPlane;
 import io.stackctl.node.dataplane.routes.HostRoutes;
 import io.stackctl.node.docker.ContainerRuntime;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.docker.StandaloneAttachment;
 import io.stackctl.node.docker.network.HostNetworkScanner;
+import io.stackctl.rollout.ExclusiveResources;
 import io.stackctl.spec.Immutable;
+import io.stackctl.spec.Namespace;
 import io.stackctl.spec.Platform;
+import io.stackctl.view.TaskAssignment;
 import io.stackctl.wire.Build;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,26 +27,33 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 
 /** Builds the node description from the engine, or from the kernel while the engine is unreachable. */
 final class NodeDescriber {
     private static final Path ROOT = Path.of("/");
     private static final Path HOST_NAME = Path.of("/proc/sys/kernel/hostname");
-    private static final Path MEMINFO_FILE = Path.of("/proc/meminfo");
-    private static final Pattern MEM_TOTAL_LINE = Pattern.compile("MemTotal:\\s+(\\d+) kB");
 
     private final ContainerRuntime runtime;
     private final Supplier<Optional<DataPath>> path;
     private final DataPlane plane;
     private final int maxLogFormat;
+    private final Supplier<List<TaskRunner>> runners;
+    private final SecondCopies secondCopies = new SecondCopies();
     private final HostRoutes routes = new HostRoutes();
     private volatile HostNetworks networks = HostNetworks.NONE;
     private volatile List<AttachedContainer> attached = List.of();
 
     /** {@code maxLogFormat}: the highest log format that the daemon reads. */
-    NodeDescriber(ContainerRuntime runtime, DataPlane plane, Supplier<Optional<DataPath>> path, int maxLogFormat) {
+    NodeDescriber(
+            ContainerRuntime runtime,
+            DataPlane plane,
+            Supplier<Optional<DataPath>> path,
+            Supplier<List<TaskRunner>> runners,
+            int maxLogFormat) {
+        this.runners = runners;
         this.runtime = runtime;
         this.plane = plane;
         this.path = path;
@@ -56,7 +69,8 @@ final class NodeDescriber {
                 // The firewall that protects the overlay data path also routes virtual IPs.
                 .withServiceAddresses(dataPath.isPresent())
                 .with(hostNetworks())
-                .withAttached(attached());
+                .withAttached(attached())
+                .withTooLargeToDouble(secondCopies.tooLarge(HostMemory.read(ROOT), this::memoryUsage));
     }
 
     /** Keeps the last result while the engine is unreachable, because the containers keep running. */
@@ -113,7 +127,7 @@ final class NodeDescriber {
                     read(HOST_NAME).strip(),
                     new Platform("linux", architecture()),
                     Runtime.getRuntime().availableProcessors() * 1_000_000_000L,
-                    memory(),
+                    HostMemory.read(ROOT).total(),
                     Immutable.emptyMap(),
                     maxLogFormat,
                     Optional.empty());
@@ -130,9 +144,29 @@ final class NodeDescriber {
         };
     }
 
-    private static long memory() {
-        var found = MEM_TOTAL_LINE.matcher(read(MEMINFO_FILE));
-        return found.find() ? Long.parseLong(found.group(1)) * 1024 : 0;
+    /** Measures one task of each service that might start first. If the engine cannot tell, no room is enough. */
+    private SortedMap<ServiceId, Long> memoryUsage() {
+        var usage = new TreeMap<ServiceId, Long>();
+        for (TaskRunner runner : runners.get()) {
+            TaskAssignment task = runner.instructions().assignment();
+            Optional<String> container = runner.container().id();
+            if (container.isPresent()
+                    && runner.mayBeRunning()
+                    && task.desired() == Desired.RUNNING
+                    && Namespace.of(task.spec()).isPresent()
+                    && ExclusiveResources.of(task.spec()).isEmpty()) {
+                usage.computeIfAbsent(task.key().service(), _ -> memoryOf(container.get()));
+            }
+        }
+        return usage;
+    }
+
+    private long memoryOf(String container) {
+        try {
+            return runtime.operations(container).usage().memory();
+        } catch (RuntimeFailure _) {
+            return Long.MAX_VALUE;
+        }
     }
 
     private static String read(Path file) {

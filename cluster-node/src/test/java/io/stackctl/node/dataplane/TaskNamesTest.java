@@ -84,7 +84,8 @@ class TaskNamesTest {
                         was.networks(),
                         List.of(),
                         "",
-                        ""),
+                        "",
+                        List.of()),
                 Instant.EPOCH)));
 
         assertThat(network.resolve(client, "db-renamed")).contains(List.of(address(db)));

@@ -87,6 +87,7 @@ public final class ReleasedSamples {
                 old.networks(),
                 old.attached(),
                 old.syncError(),
-                old.version());
+                old.version(),
+                List.of());
     }
 }

@@ -7,6 +7,7 @@ import io.stackctl.cluster.NetworkId;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeCondition;
 import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.reason.Advice;
 import io.stackctl.cluster.reason.SyncState;
 import io.stackctl.spec.Ipv4Address;
@@ -156,6 +157,7 @@ public final class NodeCodec {
                         .setBypassChosen(path.bypassChosen())
                         .setIpv6(path.ipv6())
                         .setIpv6Obstacle(path.ipv6Obstacle())));
+        description.tooLargeToDouble().forEach(service -> message.addTooLargeToDouble(service.value()));
         if (!description.networks().equals(HostNetworks.NONE)) {
             message.setNetworks(networks(description.networks()));
         }
@@ -203,7 +205,8 @@ public final class NodeCodec {
                                 new Ipv4Address(container.getAddress()),
                                 container.getNamesList())),
                 message.getSyncError(),
-                message.getVersion());
+                message.getVersion(),
+                Decoding.each(message.getTooLargeToDoubleList(), ServiceId::new));
     }
 
     private static HostNetworksMessage.Builder networks(HostNetworks networks) {

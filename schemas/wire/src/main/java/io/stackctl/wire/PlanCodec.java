@@ -11,6 +11,7 @@ import io.stackctl.plan.PlacementPreview;
 import io.stackctl.plan.PlanStep;
 import io.stackctl.plan.StackPlan;
 import io.stackctl.plan.Subject;
+import io.stackctl.rollout.OrderReason;
 import io.stackctl.spec.Rollout;
 import io.stackctl.wire.proto.DataLossMessage;
 import io.stackctl.wire.proto.DriftMessage;
@@ -21,6 +22,7 @@ import io.stackctl.wire.proto.FieldChangeMessage;
 import io.stackctl.wire.proto.FieldKindMessage;
 import io.stackctl.wire.proto.InPlaceMessage;
 import io.stackctl.wire.proto.NodeCountMessage;
+import io.stackctl.wire.proto.OrderReasonMessage;
 import io.stackctl.wire.proto.PlanActionMessage;
 import io.stackctl.wire.proto.PlanMessage;
 import io.stackctl.wire.proto.PlanStepMessage;
@@ -35,6 +37,8 @@ import java.util.Optional;
 
 /** Converts plans to and from messages for clients. The state changes that execute a plan are omitted. */
 public final class PlanCodec {
+    private static final EnumTable<OrderReason, OrderReasonMessage> ORDER_REASON =
+            EnumTable.of(OrderReason.class, OrderReasonMessage.class, "ORDER_REASON_");
     private static final EnumTable<FieldId.Kind, FieldKindMessage> FIELD_KIND =
             EnumTable.of(FieldId.Kind.class, FieldKindMessage.class, "FIELD_KIND_");
 
@@ -228,12 +232,15 @@ public final class PlanCodec {
             case Effect.Remade() -> message.setRemade(RemadeMessage.getDefaultInstance());
             case Effect.Scaled(int from, int to) ->
                 message.setScaled(ScaledMessage.newBuilder().setFrom(from).setTo(to));
-            case Effect.TasksReplaced(int tasks, var order, int parallelism, boolean forced) ->
-                message.setTasksReplaced(TasksReplacedMessage.newBuilder()
+            case Effect.TasksReplaced(int tasks, var order, int parallelism, boolean forced, var reason) -> {
+                var replaced = TasksReplacedMessage.newBuilder()
                         .setTasks(tasks)
                         .setStartFirst(order == Rollout.Order.START_FIRST)
                         .setParallelism(parallelism)
-                        .setForcedStopFirst(forced));
+                        .setForcedStopFirst(forced);
+                reason.map(ORDER_REASON::toMessage).ifPresent(replaced::setDefaultReason);
+                yield message.setTasksReplaced(replaced);
+            }
         };
         return filled.build();
     }
@@ -252,7 +259,9 @@ public final class PlanCodec {
                         replaced.getTasks(),
                         replaced.getStartFirst() ? Rollout.Order.START_FIRST : Rollout.Order.STOP_FIRST,
                         replaced.getParallelism(),
-                        replaced.getForcedStopFirst());
+                        replaced.getForcedStopFirst(),
+                        Decoding.when(
+                                replaced.hasDefaultReason(), replaced.getDefaultReason(), ORDER_REASON::fromMessage));
             }
             case EFFECT_NOT_SET -> throw DecodeException.fromNewerVersion("an unknown effect of a change");
         };

@@ -12,6 +12,7 @@ import io.stackctl.cluster.Task;
 import io.stackctl.report.RecoveryHints;
 import io.stackctl.report.ServiceState;
 import io.stackctl.report.TaskFailureCause;
+import io.stackctl.rollout.ExclusiveResources;
 import io.stackctl.rollout.ReplacementBudget;
 import io.stackctl.rollout.ServiceVerdict;
 import io.stackctl.rollout.SlotHealth;
@@ -86,6 +87,8 @@ public final class MovedTasks {
             if (tasksBySlot.stream().anyMatch(slotTasks -> isLasting(service.spec(), slotTasks, cause))) {
                 // A start-first move would still wait for its replacement.
                 String order = service.spec().update().order() == Rollout.Order.START_FIRST
+                                || (service.spec().update().orderUnset()
+                                        && ExclusiveResources.of(service.spec()).isEmpty())
                         ? "--update-order stop-first "
                         : "";
                 context.printNotice(reason

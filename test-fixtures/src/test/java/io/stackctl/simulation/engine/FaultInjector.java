@@ -300,7 +300,8 @@ public final class FaultInjector {
                 before.networks(),
                 List.of(),
                 "",
-                "");
+                "",
+                List.of());
     }
 
     private void comeBack(NodeId node, Agent agent, boolean rebooted) {

@@ -78,6 +78,10 @@ final class EditedCluster {
         return read(to, sidecars).flatMap(request -> observe(request, false, from, to));
     }
 
+    World world() {
+        return world;
+    }
+
     void runFor(Duration time) {
         world.settle(time);
     }

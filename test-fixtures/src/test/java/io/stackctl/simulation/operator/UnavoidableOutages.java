@@ -3,10 +3,13 @@ package io.stackctl.simulation.operator;
 import io.stackctl.simulation.engine.Images;
 import io.stackctl.simulation.engine.Route;
 import io.stackctl.spec.Mode;
+import io.stackctl.spec.MountSpec;
+import io.stackctl.spec.NodeAccess;
 import io.stackctl.spec.PortSpec;
 import io.stackctl.spec.Rollout;
 import io.stackctl.spec.ServiceSpec;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -50,8 +53,35 @@ record UnavoidableOutages(ObservedRollout rollout) {
         boolean allAtOnce = settings.parallelism() == 0 || settings.parallelism() >= replicas;
         return allAtOnce
                 && rollout.keptTasks() < replicas
-                && (settings.order() == Rollout.Order.STOP_FIRST
+                && ((settings.order() == Rollout.Order.STOP_FIRST && !startsFirstByDefault())
                         || versions().anyMatch(UnavoidableOutages::needsPlaceOfOldTask));
+    }
+
+    /** The rule of "The default order", for a service on which no other depends. */
+    boolean startsFirstByDefault() {
+        return !rollout.to().ports().isEmpty()
+                && versions()
+                        .allMatch(spec ->
+                                spec.update().orderUnset() && spec.rollback().orderUnset() && !isExclusive(spec));
+    }
+
+    private static boolean isExclusive(ServiceSpec spec) {
+        NodeAccess access = spec.container().access();
+        NodeAccess.Namespaces namespaces = access.namespaces();
+        return spec.mode().job()
+                || spec.container().mounts().stream()
+                        .anyMatch(mount -> mount instanceof MountSpec.NamedPipe
+                                || !(mount.readOnly() || mount instanceof MountSpec.Tmpfs))
+                || spec.timings().lease().isPresent()
+                || hasHostPort(spec)
+                || spec.networks().stream()
+                        .anyMatch(network -> network.address().isPresent())
+                || spec.container().privileges().privileged()
+                || !spec.resources().reservation().generic().isEmpty()
+                || !Stream.of(access.devices(), access.deviceRules(), access.deviceRequests())
+                        .allMatch(List::isEmpty)
+                || Stream.of(namespaces.process(), namespaces.ipc(), namespaces.uts())
+                        .anyMatch(Optional::isPresent);
     }
 
     /** A deploy that fails may roll back. */

@@ -3,6 +3,7 @@ package io.stackctl.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.simulation.engine.Coverage;
+import io.stackctl.simulation.operator.DefaultOrderEdit;
 import io.stackctl.simulation.operator.EditCase;
 import io.stackctl.simulation.operator.EditGuarantees;
 import io.stackctl.simulation.operator.ListenerEdit;
@@ -64,6 +65,21 @@ class OrdinaryEditsTest {
             assertThat(coverage.counted())
                     .containsKeys("correct", "correct with a lost node", "correct with a sidecar")
                     .containsKeys("cut off and failed", "cut off and warned");
+        }
+    }
+
+    @Test
+    void theDefaultOrderIsRightInBothDirections() {
+        List<DefaultOrderEdit> cases = DefaultOrderEdit.all();
+        long seeds = (long) SHARE * cases.size();
+
+        Coverage coverage = assertAllPass(
+                share(seeds).limit(cases.size()),
+                seed -> cases.get(Math.floorMod(seed, cases.size())),
+                (seed, counts) -> edit -> edit.check(seed, counts));
+
+        if (share(seeds).count() >= cases.size()) {
+            assertThat(coverage.counted()).containsKeys("started first", "stopped first");
         }
     }
 

@@ -47,6 +47,11 @@ public final class TaskContainer {
         return stop;
     }
 
+    /** Empty until the container has been found. */
+    public Optional<String> id() {
+        return id;
+    }
+
     public boolean hasId(String container) {
         return id.filter(container::equals).isPresent();
     }

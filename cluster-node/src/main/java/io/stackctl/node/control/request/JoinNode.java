@@ -71,7 +71,8 @@ public record JoinNode(
                 HostNetworks.NONE,
                 List.of(),
                 "",
-                "");
+                "",
+                List.of());
         var tooSmall = role == Node.Role.MANAGER
                 ? ContentBudget.heapTooSmallReason(state, description)
                 : Optional.<String>empty();

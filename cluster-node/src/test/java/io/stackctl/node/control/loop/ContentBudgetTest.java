@@ -64,7 +64,8 @@ class ContentBudgetTest {
                 HostNetworks.NONE,
                 List.of(),
                 "",
-                "");
+                "",
+                List.of());
         return new Node(
                 new NodeId(hostname),
                 1,

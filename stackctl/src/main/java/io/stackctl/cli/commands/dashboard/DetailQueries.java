@@ -116,7 +116,11 @@ final class DetailQueries {
                         "memoryReservation",
                         Value.of(spec.resources().reservation().memoryBytes()))
                 .put("parallelism", Value.of(spec.update().parallelism()))
-                .put("order", JsonValues.lowerCase(spec.order(spec.update())))
+                .put(
+                        "order",
+                        spec.update().orderUnset()
+                                ? Value.of("automatic")
+                                : JsonValues.lowerCase(spec.order(spec.update())))
                 .put("onFailure", JsonValues.lowerCase(spec.update().onFailure()))
                 .put(
                         "constraints",

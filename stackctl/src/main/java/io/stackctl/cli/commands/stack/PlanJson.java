@@ -1,6 +1,7 @@
 package io.stackctl.cli.commands.stack;
 
 import io.stackctl.cli.client.Responses.Preview;
+import io.stackctl.inspect.SpecDetails;
 import io.stackctl.outage.Downtime;
 import io.stackctl.outage.Outage;
 import io.stackctl.plan.DataLoss;
@@ -10,6 +11,7 @@ import io.stackctl.plan.Hazard;
 import io.stackctl.plan.ObjectKind;
 import io.stackctl.plan.PlanStep;
 import io.stackctl.rehearsal.Forecast;
+import io.stackctl.rollout.OrderReason;
 import io.stackctl.template.Json;
 import io.stackctl.template.Value;
 import java.util.LinkedHashMap;
@@ -123,12 +125,25 @@ final class PlanJson {
                         .put("effect", Value.of(PlanPrinter.effect(effect)))
                         .put("tasks_replaced", Value.of(replacedTasks(effect)))
                         .put(
+                                "order",
+                                effect instanceof Effect.TasksReplaced replaced ? order(replaced) : Value.nothing())
+                        .put(
                                 "fields",
                                 items(
                                         changed,
                                         field -> field(redaction.apply(field)).value()));
         }
         return json.value();
+    }
+
+    private static Value order(Effect.TasksReplaced effect) {
+        Optional<OrderReason> reason = effect.defaultReason();
+        return new PlanJson()
+                .put("value", Value.of(SpecDetails.word(effect.order())))
+                .put("reason", Value.of(reason.map(SpecDetails::word).orElse("spec")))
+                .put("message", valueOrNull(reason.map(OrderReason::text)))
+                .put("lacks_room", Value.of(effect.forcedStopFirst()))
+                .value();
     }
 
     private static Value rehearsal(Forecast forecast) {

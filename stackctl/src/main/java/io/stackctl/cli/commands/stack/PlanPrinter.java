@@ -3,6 +3,7 @@ package io.stackctl.cli.commands.stack;
 import io.stackctl.cli.binds.ProjectBinds;
 import io.stackctl.cli.client.Responses.Preview;
 import io.stackctl.cli.output.Markdown;
+import io.stackctl.inspect.SpecDetails;
 import io.stackctl.outage.Downtime;
 import io.stackctl.plan.Effect;
 import io.stackctl.plan.FieldChange;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -158,6 +160,7 @@ public final class PlanPrinter {
             case PlanStep.Change change -> {
                 addObject("~", change.subject(), forecast.headline(change));
                 addFields(change.fields());
+                defaultOrder(change.effect()).ifPresent(text -> lines.add("    " + text));
             }
             case PlanStep.Keep(var subject, var reason) -> {
                 if (reason == PlanStep.Keep.Reason.NOT_IN_FILES) {
@@ -222,6 +225,13 @@ public final class PlanPrinter {
             case Effect.TasksReplaced replaced ->
                 count(replaced.tasks(), "task", "tasks") + " replaced, " + order(replaced) + ", " + pace(replaced);
         };
+    }
+
+    private static Optional<String> defaultOrder(Effect effect) {
+        return effect instanceof Effect.TasksReplaced replaced && replaced.tasks() > 0
+                ? replaced.defaultReason()
+                        .map(reason -> SpecDetails.word(reason.order()) + " by default, because " + reason.text())
+                : Optional.empty();
     }
 
     static String pace(Effect.TasksReplaced effect) {
