@@ -41,7 +41,9 @@ final class Benchmark {
                 default -> throw new IllegalArgumentException("no such benchmark: " + name);
             }
             // The sizes of the scale benchmark are its columns, so any selection is a complete table.
-            if (!table.commit().isEmpty() && (parts.isEmpty() || name.equals("scale"))) {
+            boolean isComplete =
+                    name.equals("scale") || (name.equals("engine") ? EngineComparison.parts(parts) : parts).isEmpty();
+            if (!table.commit().isEmpty() && isComplete) {
                 table.withoutColumn(WriteMeasurements.BASELINE).write(ResultPages.file(name));
             }
         } catch (Exception | AssertionError failure) {

@@ -26,6 +26,8 @@ import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 class DebianKernelsTest {
     /** The test classes that need no engine. */
     private static final List<String> TESTS = List.of(
+            "io.ListenersTest",
+            "dataplane.tunnel.ListingCacheTest",
             "dataplane.conntrack.ConnectionTableTest",
             "dataplane.rules.VirtualIpRulesTest",
             "dataplane.rules.PublishedPortsTest",

@@ -22,7 +22,7 @@ import java.util.function.Supplier;
 
 /** Checks the host's firewall, packet forwarding and routes. A problem is reported as a node condition. */
 public final class HostNetworkChecks {
-    /** The time between checks. It is long because each check starts a few processes. */
+    /** The time between checks. It is long because a check starts a few processes if the host has changed. */
     public static final Duration INTERVAL = Duration.ofSeconds(10);
 
     private static final Path INTERFACES = Path.of("/sys/class/net");

@@ -4,14 +4,14 @@ import io.stackctl.node.dataplane.dns.DnsLimits;
 import io.stackctl.node.dataplane.dns.DnsServer;
 import io.stackctl.node.dataplane.tunnel.HostProgram;
 import io.stackctl.node.dataplane.tunnel.Inet;
+import io.stackctl.node.io.Listeners;
 import io.stackctl.view.DesiredNodeState;
 import io.stackctl.wire.retry.Deadline;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -69,7 +69,7 @@ public final class StandbyDns implements AutoCloseable {
     /** The standby of the previous restart may still be draining. One that stays longer also covers this restart. */
     private static void awaitFreePort() throws IOException, InterruptedException {
         var deadline = Deadline.after(DnsLimits.UPSTREAM_TIMEOUT.multipliedBy(2));
-        while (countSockets(PORT) > 0) {
+        while (countSockets(PORT).orElse(0L) > 0) {
             if (deadline.hasExpired()) {
                 throw new IOException("UDP port " + PORT + " is in use");
             }
@@ -96,9 +96,11 @@ public final class StandbyDns implements AutoCloseable {
                         .collect(Collectors.joining()));
     }
 
-    /** Whether the daemon listens on as many addresses as this server. */
+    /** Whether the daemon listens on as many addresses as this server; false if that is unknown. */
     public boolean daemonListens() throws IOException {
-        return countSockets(NodeNetwork.RESOLVER_PORT) >= diverted.size();
+        return countSockets(NodeNetwork.RESOLVER_PORT)
+                .filter(count -> count >= diverted.size())
+                .isPresent();
     }
 
     /** Sends new queries to the daemon again, and waits for pending responses from upstream resolvers. */
@@ -107,11 +109,15 @@ public final class StandbyDns implements AutoCloseable {
         TimeUnit.NANOSECONDS.sleep(DnsLimits.UPSTREAM_TIMEOUT.toNanos());
     }
 
-    private static long countSockets(int port) throws IOException {
-        var bound = ":%04X 00000000:0000 ".formatted(port);
-        return Files.readAllLines(Path.of("/proc/net/udp")).stream()
-                .filter(line -> line.contains(bound))
-                .count();
+    /** A server binds both protocols on each address, so TCP serves on a kernel that does not list UDP sockets. */
+    private static Optional<Long> countSockets(int port) throws IOException {
+        try (var sockets = new Listeners()) {
+            var udp = sockets.udp();
+            return (udp.isPresent() ? udp : sockets.tcp())
+                    .map(found -> found.stream()
+                            .filter(socket -> socket.port() == port)
+                            .count());
+        }
     }
 
     private void apply(String statements) throws IOException {

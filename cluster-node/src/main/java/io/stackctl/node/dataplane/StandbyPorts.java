@@ -6,6 +6,7 @@ import io.stackctl.node.dataplane.rules.ClientPath;
 import io.stackctl.node.dataplane.rules.Forwarding;
 import io.stackctl.node.dataplane.rules.StandbyRules;
 import io.stackctl.node.dataplane.rules.StandbyRules.BoundPort;
+import io.stackctl.node.io.Listeners;
 import io.stackctl.view.DesiredNodeState;
 import io.stackctl.wire.retry.Deadline;
 import java.io.IOException;
@@ -15,7 +16,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,9 +23,6 @@ import org.slf4j.LoggerFactory;
 /** Keeps the published ports that depend on the daemon from refusing clients while it restarts. */
 public final class StandbyPorts implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(StandbyPorts.class);
-
-    /** Captures the port of a listening socket in /proc/net/tcp. */
-    private static final Pattern LISTENER = Pattern.compile(":([0-9A-F]{4}) 0+:0000 0A ");
 
     private final StandbyRules rules;
     private final boolean proxyMode;
@@ -65,15 +62,11 @@ public final class StandbyPorts implements AutoCloseable {
         }
     }
 
-    /** Whether the daemon listens on its published TCP ports. */
+    /** Whether the daemon listens on its published TCP ports; false if that is unknown. */
     public boolean daemonListens() throws IOException {
         var listening = new HashSet<Integer>();
-        for (var sockets : List.of(Path.of("/proc/net/tcp"), Path.of("/proc/net/tcp6"))) {
-            if (Files.exists(sockets)) {
-                LISTENER.matcher(Files.readString(sockets))
-                        .results()
-                        .forEach(port -> listening.add(Integer.parseInt(port.group(1), 16)));
-            }
+        try (var sockets = new Listeners()) {
+            sockets.tcp().ifPresent(found -> found.forEach(listener -> listening.add(listener.port())));
         }
         return bound.stream()
                 .filter(port -> port.protocol().equals("tcp"))

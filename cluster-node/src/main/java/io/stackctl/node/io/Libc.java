@@ -32,6 +32,7 @@ public final class Libc implements AutoCloseable {
             System.getProperty("os.arch", "").matches("aarch64|arm.*|ppc.*") ? 0100000 : 0400000;
     public static final int ENOENT = 2;
     public static final int ENXIO = 6;
+    public static final int EAGAIN = 11;
     public static final int ENODATA = 61;
     public static final int ENOTSUP = 95;
     public static final int BUFFER_BYTES = 128 << 10;
@@ -55,6 +56,7 @@ public final class Libc implements AutoCloseable {
 
     @SuppressWarnings("ImmutableEnumChecker") // The segment is only an address.
     public enum Function {
+        BIND,
         CHMOD,
         CLOSE,
         FALLOCATE,
@@ -68,6 +70,7 @@ public final class Libc implements AutoCloseable {
         LSEEK,
         MEMCMP,
         MKDIRAT,
+        MOUNT,
         OPENAT,
         PREAD,
         PWRITE,
@@ -82,6 +85,7 @@ public final class Libc implements AutoCloseable {
         SYMLINKAT,
         SYNC_FILE_RANGE,
         SYSCALL,
+        UMOUNT2,
         UNLINKAT,
         UTIMENSAT,
         WRITE;
@@ -135,6 +139,11 @@ public final class Libc implements AutoCloseable {
         Buffer target = strings.get(lastString);
         target.bytes().put(0, text.getBytes(StandardCharsets.ISO_8859_1)).put(text.length(), (byte) 0);
         return target.address();
+    }
+
+    /** The address of an ASCII C string that stays valid until this is closed. */
+    public long constant(String text) {
+        return arena.allocateFrom(text).address();
     }
 
     /** The address of a path as a C string, which counts as a {@link #string}. */

@@ -13,6 +13,8 @@ import java.nio.ByteOrder;
 /** A netlink socket in the network namespace of the thread that opens it. Not thread-safe. */
 public final class NetlinkSocket implements AutoCloseable {
     /** The netlink protocols. */
+    public static final int ROUTE = 0;
+
     public static final int SOCK_DIAG = 4;
 
     public static final int NETFILTER = 12;
@@ -21,6 +23,11 @@ public final class NetlinkSocket implements AutoCloseable {
     private static final int SOCK_RAW = 3;
     private static final int SOCK_NONBLOCK = 0x800;
     private static final int SOCK_CLOEXEC = 0x80000;
+
+    /** The size of {@code sockaddr_nl}, and the place of its multicast groups. */
+    private static final int ADDRESS_BYTES = 12;
+
+    private static final int GROUPS_OFFSET = 8;
 
     /** The maximum size of one part of a kernel response. */
     private static final int BUFFER_BYTES = 32 * 1024;
@@ -44,6 +51,28 @@ public final class NetlinkSocket implements AutoCloseable {
     public ByteBuffer receive() throws IOException {
         long length = call("read from", Function.READ, descriptor, address, BUFFER_BYTES);
         return buffer.clear().limit((int) length);
+    }
+
+    /** Sends one request and returns the first message of the response, which the next call on this socket overwrites. */
+    public NetlinkMessages.Message exchange(byte[] request) throws IOException {
+        send(ByteBuffer.wrap(request));
+        return NetlinkMessages.next(receive());
+    }
+
+    /** Joins multicast groups. Bit 0 stands for group 1. */
+    public void subscribe(int groups) throws IOException {
+        buffer.clear()
+                .put(new byte[ADDRESS_BYTES])
+                .putShort(0, (short) AF_NETLINK)
+                .putInt(GROUPS_OFFSET, groups);
+        var _ = call("bind", Function.BIND, descriptor, address, ADDRESS_BYTES);
+    }
+
+    /** Whether it is certain that no notification has arrived or been lost. Consumes one if there is any. */
+    public boolean isQuiet() {
+        try (var libc = new Libc()) {
+            return libc.attempt(Function.READ, descriptor, address, BUFFER_BYTES) == -Libc.EAGAIN;
+        }
     }
 
     @Override

@@ -141,7 +141,7 @@ final class Server {
         return Optional.of(new OpenPorts(
                 external,
                 portsOfNamespace(member -> member.loopbackPorts),
-                Set.of(),
+                Optional.of(Set.of()),
                 bindings,
                 false,
                 Optional.empty()));

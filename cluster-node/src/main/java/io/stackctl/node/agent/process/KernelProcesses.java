@@ -78,7 +78,10 @@ public final class KernelProcesses implements Processes {
     public Optional<OpenPorts> openPorts(ContainerState container) {
         try {
             return mainProcess(container).isPresent() ? Optional.of(OpenPorts.of(container.pid())) : Optional.empty();
-        } catch (IOException ended) {
+        } catch (IOException unknown) {
+            return Optional.empty();
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
             return Optional.empty();
         }
     }

@@ -3,6 +3,8 @@ package io.stackctl.node.agent.process;
 import io.stackctl.node.io.Libc;
 import io.stackctl.node.io.Libc.Function;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -19,6 +21,10 @@ public final class NetworkNamespace {
      */
     public static <T> T call(long pid, Callable<T> work) throws IOException, InterruptedException {
         var result = new FutureTask<>(() -> {
+            if (Files.isSameFile(file(Long.toString(pid)), file("self"))) {
+                // Entering even this namespace would need privileges.
+                return work.call();
+            }
             if (!enter(Long.toString(pid))) {
                 throw new IOException("cannot enter the network namespace of process " + pid);
             }
@@ -42,8 +48,7 @@ public final class NetworkNamespace {
 
     private static boolean enter(String pid) {
         try (var libc = new Libc()) {
-            long file = libc.attempt(
-                    Function.OPENAT, Libc.AT_FDCWD, libc.string("/proc/" + pid + "/ns/net"), Libc.O_CLOEXEC);
+            long file = libc.attempt(Function.OPENAT, Libc.AT_FDCWD, libc.path(file(pid)), Libc.O_CLOEXEC);
             if (file < 0) {
                 return false;
             }
@@ -51,5 +56,9 @@ public final class NetworkNamespace {
             libc.attempt(Function.CLOSE, file);
             return result == 0;
         }
+    }
+
+    private static Path file(String pid) {
+        return Path.of("/proc", pid, "ns", "net");
     }
 }

@@ -16,9 +16,11 @@ import java.util.TreeSet;
  * A task's listeners, as its clients see them.
  *
  * @param unreachable the ports that listen only on addresses which their clients certainly do not use
+ * @param udp empty if the UDP ports are unknown
  * @param bindings the addresses of the ports that do not listen on all of the task's IPv4 addresses
  */
-record ClientPorts(Set<Integer> reachable, Set<Integer> unreachable, Set<Integer> udp, List<Binding> bindings) {
+record ClientPorts(
+        Set<Integer> reachable, Set<Integer> unreachable, Optional<Set<Integer>> udp, List<Binding> bindings) {
     static ClientPorts of(TaskAssignment task, OpenPorts open) {
         List<String> addresses = task.addresses().stream()
                 .map(address -> address.address().toString())
@@ -43,8 +45,11 @@ record ClientPorts(Set<Integer> reachable, Set<Integer> unreachable, Set<Integer
         return new ClientPorts(reachable, unreachable, open.udp(), bindings);
     }
 
+    /** Whether the task is known to have no listener. */
     boolean isEmpty() {
-        return reachable.isEmpty() && unreachable.isEmpty() && udp.isEmpty();
+        return reachable.isEmpty()
+                && unreachable.isEmpty()
+                && udp.filter(Set::isEmpty).isPresent();
     }
 
     private static boolean coversAll(List<Binding> bound, List<String> addresses) {

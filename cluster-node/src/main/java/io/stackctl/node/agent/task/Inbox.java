@@ -14,6 +14,7 @@ public final class Inbox {
     private Instructions instructions;
     private HostState hostState = HostState.UP;
     private boolean signaled;
+    private boolean timedOut;
     private boolean wakeOnEveryDesiredState;
 
     /**
@@ -82,8 +83,14 @@ public final class Inbox {
                 wait();
             }
         }
+        timedOut = !signaled;
         signaled = false;
         return instructions;
+    }
+
+    /** Whether the last {@link #await} ended without a signal, and none has arrived since. */
+    synchronized boolean isQuiet() {
+        return timedOut && !signaled;
     }
 
     /** Returns whether a signal arrived in time, and leaves it for {@link #await}. */

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 /*
  * A program needs time after starting before it accepts connections. A health check covers that gap. Without one, the
  * task would get traffic immediately and refuse connections. The service's published ports show where it will listen,
- * so the agent can look for them in the kernel's socket tables. The image's EXPOSE is not used, because background
+ * so the agent can ask the kernel for them. The image's EXPOSE is not used, because background
  * workers often share a server's image.
  */
 /** Checks whether a task accepts connections yet. Used by one runner; not thread-safe. */
@@ -183,7 +183,7 @@ public final class ListeningPortCheck {
                                         .filter(port -> ListeningPorts.isEphemeral(port) || history.cameLate(port)))
                         .toList(),
                 // A client's socket, such as a resolver's, differs from a server's only by its ephemeral port.
-                found.udp().stream()
+                found.udp().orElse(Set.of()).stream()
                         .filter(port -> !ListeningPorts.isEphemeral(port)
                                 || publishedUdpPorts(task).contains(port))
                         .sorted()

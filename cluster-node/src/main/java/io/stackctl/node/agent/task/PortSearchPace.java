@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Limits how often a node checks the tasks that have no published port and do not listen yet. Each check calls the
- * engine and scans the kernel's socket tables, so many background workers would slow the start of other tasks.
+ * Limits how often a node checks the tasks that have no published port and do not listen yet. Each check enters
+ * the task's network namespace, so many background workers would slow the start of other tasks.
  */
 public final class PortSearchPace {
     /** The average time between two such checks on a node. */

@@ -35,6 +35,7 @@ final class RunningContainerCheck {
     private Optional<Duration> healthySince = Optional.empty();
     private Optional<Duration> hookFailedAt = Optional.empty();
     private Optional<String> portWarning = Optional.empty();
+    private Optional<ContainerState> watchedForPorts = Optional.empty();
 
     RunningContainerCheck(
             TaskRunnerContext context,
@@ -224,7 +225,22 @@ final class RunningContainerCheck {
         if (reportsProblem && (result.listening() || result.problem().isPresent())) {
             reportProblem(result);
         }
+        watchedForPorts = Optional.of(container).filter(_ -> !isStarting());
         return new NextStep.OnSignal(context.portSearches().recheckDelay(result, uptime));
+    }
+
+    /**
+     * Returns the state that the last step saw, at most once, if the task runs and only its ports are due for a check.
+     * The engine announces changes of that state, so asking it for each check would only load it.
+     */
+    Optional<ContainerState> takeUnchangedState() {
+        Optional<ContainerState> last = watchedForPorts;
+        watchedForPorts = Optional.empty();
+        return last.filter(container -> inbox.isQuiet()
+                && context.processes()
+                        .mainProcess(container)
+                        .filter(context.processes()::isAlive)
+                        .isPresent());
     }
 
     /** The leader ends the wait if it knows that the ports open only on demand. */

@@ -206,6 +206,10 @@ public final class TaskRunner implements Runnable {
     }
 
     private NextStep step(Instructions instructions) throws RuntimeFailure, InterruptedException {
+        Optional<ContainerState> unchanged = runningCheck.takeUnchangedState();
+        if (unchanged.isPresent()) {
+            return runningCheck.run(instructions.assignment(), unchanged.get());
+        }
         Desired desired = instructions.assignment().desired();
         if (!adopted) {
             adopt(instructions);

@@ -1,10 +1,10 @@
 package io.stackctl.node.dataplane.conntrack;
 
-import static io.stackctl.node.dataplane.conntrack.NetlinkMessages.attribute;
-import static io.stackctl.node.dataplane.conntrack.NetlinkMessages.bytes;
-import static io.stackctl.node.dataplane.conntrack.NetlinkMessages.concat;
-import static io.stackctl.node.dataplane.conntrack.NetlinkMessages.find;
-import static io.stackctl.node.dataplane.conntrack.NetlinkMessages.nested;
+import static io.stackctl.node.io.NetlinkMessages.attribute;
+import static io.stackctl.node.io.NetlinkMessages.bytes;
+import static io.stackctl.node.io.NetlinkMessages.concat;
+import static io.stackctl.node.io.NetlinkMessages.find;
+import static io.stackctl.node.io.NetlinkMessages.nested;
 
 import io.stackctl.node.dataplane.tunnel.Inet;
 import java.net.Inet4Address;

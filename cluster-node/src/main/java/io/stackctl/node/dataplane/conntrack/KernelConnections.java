@@ -1,5 +1,6 @@
 package io.stackctl.node.dataplane.conntrack;
 
+import io.stackctl.node.io.NetlinkMessages;
 import io.stackctl.node.io.NetlinkSocket;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,6 +1,8 @@
 package io.stackctl.node.dataplane.rules;
 
 import io.stackctl.node.dataplane.tunnel.HostProgram;
+import io.stackctl.node.io.NetlinkMessages;
+import io.stackctl.node.io.NetlinkSocket;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +16,15 @@ import java.util.List;
 final class BridgeFilter {
     private static final String MODULE = "br_netfilter";
     private static final Path SETTINGS = Path.of("/proc/sys/net/bridge");
+
+    /** The size of {@code ifinfomsg}, the place of its interface index, and constants of rtnetlink(7). */
+    private static final int LINK_BYTES = 16;
+
+    private static final int INDEX_OFFSET = 4;
+    private static final byte AF_BRIDGE = 7;
+    private static final int RTM_SETLINK = 19;
+    private static final int IFLA_PROTINFO = 12;
+    private static final int IFLA_BRPORT_MODE = 4;
 
     private BridgeFilter() {}
 
@@ -49,10 +60,30 @@ final class BridgeFilter {
         }
     }
 
-    /** {@code port} is the port's directory below the bridge's {@code brif}. */
-    static void enableHairpin(HostProgram ip, Path port) throws IOException {
-        if (isOff(port.resolve("hairpin_mode"))) {
-            ip.runBatch(List.of("link set " + port.getFileName() + " type bridge_slave hairpin on"));
+    /**
+     * {@code port} is the port's directory below the bridge's {@code brif}. This does not use {@code ip}, which would
+     * have to start again for each new container, because it caches the indexes of interfaces.
+     */
+    static void enableHairpin(Path port) throws IOException {
+        if (!isOff(port.resolve("hairpin_mode"))) {
+            return;
+        }
+        int index =
+                Integer.parseInt(Files.readString(port.resolve("../ifindex")).strip());
+        byte[] link = NetlinkMessages.nativeOrderBuffer(LINK_BYTES)
+                .put(0, AF_BRIDGE)
+                .putInt(INDEX_OFFSET, index)
+                .array();
+        byte[] mode =
+                NetlinkMessages.nested(IFLA_PROTINFO, NetlinkMessages.attribute(IFLA_BRPORT_MODE, new byte[] {1}));
+        try (var socket = new NetlinkSocket(NetlinkSocket.ROUTE)) {
+            int errno = socket.exchange(NetlinkMessages.request(
+                            RTM_SETLINK, NetlinkMessages.ACKNOWLEDGE, 0, NetlinkMessages.concat(link, mode)))
+                    .errno();
+            if (errno != 0) {
+                throw new IOException("the kernel refused to enable hairpin mode on " + port.getFileName() + " (errno "
+                        + errno + ")");
+            }
         }
     }
 

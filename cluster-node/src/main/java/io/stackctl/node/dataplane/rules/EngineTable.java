@@ -30,7 +30,7 @@ final class EngineTable {
     Optional<Forwarding> forwarding() throws IOException {
         try {
             // Lists the table by name, because listing all tables makes nft read their full contents.
-            return Optional.of(parse(nft.run("", "--terse", "--stateless", "list", "table", "ip", NAME)));
+            return Optional.of(parse(nft.list("--terse", "--stateless", "list", "table", "ip", NAME)));
         } catch (HostProgram.CommandFailedException missing) {
             return Optional.empty();
         }

@@ -145,7 +145,7 @@ final class InputGate {
 
     /** Finds a setting under which a forwarded connection could fail although a proxied connection works. */
     private Optional<String> obstacle() throws IOException {
-        var routing = ip.run("rule show\nnetconf show\n", "-4", "-batch", "-");
+        var routing = ip.list("-4", "rule", "show") + ip.list("-4", "netconf", "show");
         if (SOURCE_RULE.matcher(routing).find()) {
             return Optional.of("the host has routing rules for source addresses");
         }

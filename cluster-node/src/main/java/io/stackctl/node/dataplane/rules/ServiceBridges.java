@@ -117,14 +117,14 @@ final class ServiceBridges {
      *     never mistaken for one of them
      * @return the current ports
      */
-    private SortedSet<String> enableHairpin(Path bridge, SortedSet<String> configured) throws IOException {
+    private static SortedSet<String> enableHairpin(Path bridge, SortedSet<String> configured) throws IOException {
         var existing = new TreeSet<String>();
         try (var ports = Files.newDirectoryStream(bridge.resolve("brif"), "veth*")) {
             for (var port : ports) {
                 var name = String.valueOf(port.getFileName());
                 try {
                     if (!configured.contains(name)) {
-                        BridgeFilter.enableHairpin(ip, port);
+                        BridgeFilter.enableHairpin(port);
                     }
                     existing.add(name);
                 } catch (IOException failure) {

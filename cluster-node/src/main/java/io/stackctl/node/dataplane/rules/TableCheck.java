@@ -32,7 +32,7 @@ final class TableCheck {
 
     boolean exists() throws IOException {
         try {
-            var _ = nft.run("", "--terse", "list", "set", family, table, TableText.BRIDGES);
+            var _ = nft.list("--terse", "list", "set", family, table, TableText.BRIDGES);
             return true;
         } catch (HostProgram.CommandFailedException missing) {
             return false;
@@ -53,7 +53,7 @@ final class TableCheck {
                 return true;
             }
             long startedAt = System.nanoTime();
-            boolean hasRules = nft.run("", "list", "chain", family, table, TableText.MASQUERADE_CHAIN)
+            boolean hasRules = nft.list("list", "chain", family, table, TableText.MASQUERADE_CHAIN)
                     .contains("masquerade");
             nextCheck = Deadline.after(pauseAfter(Duration.ofNanos(System.nanoTime() - startedAt)));
             return hasRules;

@@ -137,4 +137,8 @@ final class ForwardingEntries {
                         && addresses(address).stream()
                                 .allMatch(neighborAddress -> kernel.hasNeighbor(device, neighborAddress, address)));
     }
+
+    boolean isEmpty() {
+        return applied.isEmpty();
+    }
 }

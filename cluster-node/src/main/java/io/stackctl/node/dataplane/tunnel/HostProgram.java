@@ -29,8 +29,10 @@ public final class HostProgram {
     private final List<String> commandLine;
     private final CommandBatches batches;
     private final RulesetChanges ruleset;
+    private final Optional<ListingCache> listings;
 
-    private HostProgram(List<String> commandLine) {
+    private HostProgram(List<String> commandLine, Optional<ListingCache> listings) {
+        this.listings = listings;
         this.commandLine = List.copyOf(commandLine);
         this.batches = new CommandBatches(commandLine, TIMEOUT, IDLE_TIMEOUT, new InterfaceIndexes(INTERFACES));
         this.ruleset = new RulesetChanges(commandLine, TIMEOUT, IDLE_TIMEOUT);
@@ -40,7 +42,7 @@ public final class HostProgram {
      * The last element of {@code commandLine} is the program itself; any earlier elements are a wrapper that starts it.
      */
     public static HostProgram of(List<String> commandLine) {
-        return new HostProgram(commandLine);
+        return new HostProgram(commandLine, Optional.empty());
     }
 
     /** Returns empty if the program is not installed. */
@@ -49,7 +51,7 @@ public final class HostProgram {
                 .map(directory -> Path.of(directory, name))
                 .filter(Files::isExecutable)
                 .findFirst()
-                .map(program -> of(List.of(program.toString())));
+                .map(program -> new HostProgram(List.of(program.toString()), ListingCache.of(name)));
     }
 
     /** Returns the sibling program whose name has this suffix, such as {@code iptables-restore}. */
@@ -151,17 +153,25 @@ public final class HostProgram {
      * @throws IOException if it fails or times out; the message includes its output
      */
     public String run(String input, String... arguments) throws IOException {
-        var result = executeChecked(input, arguments);
+        var result = requireSuccess(execute(input, arguments), arguments);
         return result.output().text() + result.errors();
     }
 
-    /** Like {@link #run}, but returns only standard output, so that warnings cannot corrupt a long listing. */
+    /**
+     * Lists firewall rules, interfaces, addresses or routes. Returns only standard output, so that warnings cannot
+     * corrupt a long listing. Starts no program if they have not changed since the last call, so it is not for counters
+     * or neighbors.
+     */
     public String list(String... arguments) throws IOException {
-        return executeChecked("", arguments).output().text();
+        var command = new ArrayList<>(commandLine);
+        command.addAll(List.of(arguments));
+        var result = listings.isPresent() && ListingCache.appliesToThisThread()
+                ? listings.get().get(command, () -> execute("", arguments))
+                : execute("", arguments);
+        return requireSuccess(result, arguments).output().text();
     }
 
-    private Program.Result executeChecked(String input, String... arguments) throws IOException {
-        var result = execute(input, arguments);
+    private Program.Result requireSuccess(Program.Result result, String... arguments) throws IOException {
         if (result.code() != 0) {
             throw commandFailed(result.output().excerpt() + result.errors(), String.join(" ", arguments));
         }

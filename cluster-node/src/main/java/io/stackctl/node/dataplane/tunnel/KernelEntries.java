@@ -20,6 +20,8 @@ final class KernelEntries {
      */
     private static final Pattern FORWARD = Pattern.compile("(?m)^(\\S+) dev (\\S+) (dst \\S+(?: via \\S+)?|master) ");
 
+    static final KernelEntries NONE = new KernelEntries();
+
     private final Set<String> keys = new HashSet<>();
 
     private KernelEntries() {}

@@ -85,6 +85,12 @@ final class TransitDevice {
         return intact;
     }
 
+    /** Whether the device should have entries for other nodes. */
+    boolean hasEntries() {
+        return applied.filter(configuration -> !configuration.entries().isEmpty())
+                .isPresent();
+    }
+
     /** An earlier run of the daemon may have created the device with another address or port. */
     private boolean deviceMatches(Transit transit) throws IOException {
         var device = NetworkInterface.getByName(NAME);

@@ -324,7 +324,10 @@ public final class Tunnels implements NetworkJoiner {
             return;
         }
         try {
-            var kernel = KernelEntries.read(ip.orElseThrow(), fdb.orElseThrow());
+            // The only node of a cluster has no entries to look for.
+            boolean hasEntries = transit.filter(TransitDevice::hasEntries).isPresent()
+                    || !forwardingByNetwork.values().stream().allMatch(ForwardingEntries::isEmpty);
+            var kernel = hasEntries ? KernelEntries.read(ip.orElseThrow(), fdb.orElseThrow()) : KernelEntries.NONE;
             boolean intact = transit.isEmpty()
                     || latest.get().transit().isEmpty()
                     || transit.get().isIntact(latest.get().transit().get(), node.value(), kernel);

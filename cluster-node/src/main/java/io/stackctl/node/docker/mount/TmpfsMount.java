@@ -1,16 +1,23 @@
 package io.stackctl.node.docker.mount;
 
 import io.stackctl.node.docker.EngineLimits;
+import io.stackctl.node.io.Libc;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Mounts a tmpfs with the {@code mount} command. */
+/*
+ * Every task has a tmpfs, so the system calls are tried first: they cost far less than starting a program. If they
+ * fail, the programs run, whose errors explain more.
+ */
+/** Mounts and unmounts a tmpfs. */
 public final class TmpfsMount implements MemoryMount {
     /** The end of umount's error for a directory that is not a mount point. */
     private static final String NOT_MOUNTED = "not mounted.";
+
+    private static final long NOSUID_NODEV = 0x2 | 0x4;
 
     private static final Path MOUNTS = Path.of("/proc/self/mounts");
 
@@ -39,15 +46,33 @@ public final class TmpfsMount implements MemoryMount {
      */
     @Override
     public void mount(Path directory) throws IOException {
-        var options = "mode=0700,nosuid,nodev,size=" + EngineLimits.SECRET_FILES_BYTES;
-        var noswapError =
-                MountCommand.run("mount", "-t", "tmpfs", "-o", options + ",noswap", "stackctl", directory.toString());
-        if (noswapError.isEmpty()) {
+        var options = "mode=0700,size=" + EngineLimits.SECRET_FILES_BYTES;
+        if (tryMount(directory, options + ",noswap") || tryMount(directory, options)) {
             return;
         }
-        var error = MountCommand.run("mount", "-t", "tmpfs", "-o", options, "stackctl", directory.toString());
+        var error = MountCommand.run(
+                "mount", "-t", "tmpfs", "-o", "nosuid,nodev," + options, "stackctl", directory.toString());
         if (!error.isEmpty()) {
             throw new IOException("cannot mount a tmpfs at " + directory + ": " + error);
+        }
+    }
+
+    private static boolean tryMount(Path directory, String options) {
+        try (var libc = new Libc()) {
+            return libc.attempt(
+                            Libc.Function.MOUNT,
+                            libc.constant("stackctl"),
+                            libc.path(directory),
+                            libc.constant("tmpfs"),
+                            NOSUID_NODEV,
+                            libc.constant(options))
+                    == 0;
+        }
+    }
+
+    private static boolean tryUnmount(Path directory) {
+        try (var libc = new Libc()) {
+            return libc.attempt(Libc.Function.UMOUNT2, libc.path(directory), 0) == 0;
         }
     }
 
@@ -60,6 +85,9 @@ public final class TmpfsMount implements MemoryMount {
             if (nested.startsWith(prefix)) {
                 var _ = MountCommand.run("umount", "-l", nested);
             }
+        }
+        if (tryUnmount(directory)) {
+            return;
         }
         var problem = MountCommand.run("umount", directory.toString());
         // The kernel also lists mounts that a later mount hides, which cannot be unmounted, so "not mounted" is not an

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.stackctl.cluster.reason.ListeningPorts.Binding;
 import io.stackctl.node.FreePorts;
-import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -17,7 +16,7 @@ class OpenPortsTest {
     private static final long SELF = ProcessHandle.current().pid();
 
     @Test
-    void portsThatOthersReachAreDistinguishedFromThoseOnTheLoopback() throws IOException {
+    void portsThatOthersReachAreDistinguishedFromThoseOnTheLoopback() throws Exception {
         try (var outside = new ServerSocket(0);
                 var inside = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
             var open = OpenPorts.of(SELF);
@@ -27,12 +26,14 @@ class OpenPortsTest {
     }
 
     @Test
-    void aUdpSocketListensUnlessItIsConnected() throws IOException {
+    void aUdpSocketListensUnlessItIsConnected() throws Exception {
         var loopback = InetAddress.ofLiteral("127.0.0.1");
         try (var server = new DatagramSocket(0, loopback);
                 var client = new DatagramSocket(0, loopback)) {
             client.connect(server.getLocalSocketAddress());
-            assertThat(OpenPorts.of(SELF).udp()).contains(server.getLocalPort()).doesNotContain(client.getLocalPort());
+            assertThat(OpenPorts.of(SELF).udp().orElseThrow())
+                    .contains(server.getLocalPort())
+                    .doesNotContain(client.getLocalPort());
         }
     }
 
@@ -80,7 +81,7 @@ class OpenPortsTest {
     }
 
     @Test
-    void aPortWithoutAListenerIsNotOpen() throws IOException {
+    void aPortWithoutAListenerIsNotOpen() throws Exception {
         int port = FreePorts.next();
         new ServerSocket(port).close();
         var open = OpenPorts.of(SELF);

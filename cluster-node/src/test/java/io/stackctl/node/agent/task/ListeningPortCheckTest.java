@@ -10,6 +10,7 @@ import io.stackctl.cluster.reason.ListeningPorts;
 import io.stackctl.cluster.reason.ListeningPorts.Binding;
 import io.stackctl.fixtures.AssignmentBuilder;
 import io.stackctl.fixtures.Await;
+import io.stackctl.fixtures.node.FakeRuntime;
 import io.stackctl.fixtures.node.FakeRuntime.Verb;
 import io.stackctl.node.agent.WorkerFixture;
 import io.stackctl.node.agent.process.OpenPorts;
@@ -115,6 +116,26 @@ class ListeningPortCheckTest {
     }
 
     @Test
+    void lookingForThePortsOfARunningTaskDoesNotLoadTheEngine() {
+        bench.openPorts = WEB;
+        bench.follow(nodeState(1)
+                .with(publishing(Protocol.TCP)
+                        .port(new PortSpec(
+                                443, Optional.of(443), Protocol.TCP, PublishMode.INGRESS, Optional.empty()))));
+        bench.await("t1", Phase.RUNNING);
+        int inspections = bench.engine.calls(FakeRuntime.Verb.INSPECT);
+        int checks = bench.openPortsQueried.get();
+
+        Await.until(
+                "the ports are checked often", WorkerFixture.LIMIT, () -> bench.openPortsQueried.get() > checks + 20);
+
+        // Late events of the start may still cause a few.
+        assertThat(bench.engine.calls(FakeRuntime.Verb.INSPECT) - inspections).isLessThan(5);
+        bench.engine.exit("t1", 1);
+        bench.await("t1", Phase.FAILED);
+    }
+
+    @Test
     void oneThatListensOnItsLoopbackGetsARemedy() {
         bench.openPorts = Optional.of(new OpenPorts(Set.of(), Set.of(80)));
         bench.follow(nodeState(1).with(publishing(Protocol.TCP)));
@@ -217,7 +238,8 @@ class ListeningPortCheckTest {
 
         var check = new ListeningPortCheck();
         var task = task("t2").on("back", "10.0.0.3").build();
-        var tunnel = Optional.of(new OpenPorts(Set.of(), Set.of(), Set.of(51_820), List.of(), false, Optional.empty()));
+        var tunnel = Optional.of(
+                new OpenPorts(Set.of(), Set.of(), Optional.of(Set.of(51_820)), List.of(), false, Optional.empty()));
         Duration late = Duration.ofHours(1);
         assertThat(check.check(task, Set.of(), Optional::empty, Duration.ZERO)
                         .ports()
@@ -235,11 +257,21 @@ class ListeningPortCheckTest {
     }
 
     @Test
+    void aTaskIsNotSaidToHaveNoListenerWhileItsUdpPortsAreUnknown() {
+        var task = task("t1").on("back", "10.0.0.2");
+        var silent = new OpenPorts(Set.of(), Set.of(), Optional.empty(), List.of(), false, Optional.empty());
+        var web = new OpenPorts(Set.of(80), Set.of(), Optional.empty(), List.of(), false, Optional.empty());
+
+        assertThat(observe(task, silent)).isEqualTo(ListeningPorts.UNKNOWN);
+        assertThat(observe(task, web).open()).containsExactly(80);
+    }
+
+    @Test
     void aUdpPortIsReportedUnlessItIsEphemeralLikeThatOfAResolver() {
         bench.follow(nodeState(1).network("back", "10.0.0.0/24").with(task("t1").on("back", "10.0.0.2")));
         bench.await("t1", Phase.RUNNING);
-        bench.openPorts = Optional.of(
-                new OpenPorts(Set.of(), Set.of(), Set.of(8125, 40_000), List.of(), false, Optional.empty()));
+        bench.openPorts = Optional.of(new OpenPorts(
+                Set.of(), Set.of(), Optional.of(Set.of(8125, 40_000)), List.of(), false, Optional.empty()));
         awaitPorts(new ListeningPorts(List.of(), List.of(), List.of(), List.of(), List.of(8125), List.of(), false));
     }
 
@@ -279,7 +311,9 @@ class ListeningPortCheckTest {
                 .on("front", "10.0.1.2");
         List<Binding> bindings = List.of(new Binding(80, address));
         ListeningPorts ports = observe(
-                task, new OpenPorts(Set.of(80), Set.of(), Set.of(), bindings, hasIpv6, Subnet.parse("10.0.1.0/24")));
+                task,
+                new OpenPorts(
+                        Set.of(80), Set.of(), Optional.of(Set.of()), bindings, hasIpv6, Subnet.parse("10.0.1.0/24")));
         assertThat(ports.open().contains(80)).isEqualTo(reachable);
         assertThat(ports.unreachable().contains(80)).isEqualTo(!reachable);
         assertThat(ports.bindings()).isEqualTo(bindings);
@@ -288,7 +322,12 @@ class ListeningPortCheckTest {
     @Test
     void aListenerOnTheOnlyAddressOfATaskIsAsGoodAsAny() {
         var open = new OpenPorts(
-                Set.of(80), Set.of(), Set.of(), List.of(new Binding(80, "10.0.0.2")), false, Optional.empty());
+                Set.of(80),
+                Set.of(),
+                Optional.of(Set.of()),
+                List.of(new Binding(80, "10.0.0.2")),
+                false,
+                Optional.empty());
         assertThat(observe(publishing(Protocol.TCP).on("back", "10.0.0.2"), open))
                 .isEqualTo(new ListeningPorts(List.of(80), List.of()));
     }

@@ -8,6 +8,7 @@ import io.stackctl.fixtures.Commands;
 import io.stackctl.fixtures.lab.Namespaces;
 import io.stackctl.fixtures.lab.NetworkThread;
 import io.stackctl.node.dataplane.tunnel.HostProgram;
+import io.stackctl.node.io.NetlinkMessages;
 import java.io.IOException;
 import java.net.Inet4Address;
 import java.nio.file.Path;

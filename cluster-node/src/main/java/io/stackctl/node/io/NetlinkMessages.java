@@ -1,4 +1,4 @@
-package io.stackctl.node.dataplane.conntrack;
+package io.stackctl.node.io;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -6,13 +6,13 @@ import java.nio.ByteOrder;
 import java.util.Optional;
 
 /**
- * Encodes and decodes netfilter messages: a header followed by attributes, each with a length and type. See {@code
+ * Encodes and decodes netlink messages: a header followed by attributes, each with a length and type. See {@code
  * linux/netlink.h}.
  */
-final class NetlinkMessages {
+public final class NetlinkMessages {
     private static final int REQUEST = 0x1;
-    static final int ACKNOWLEDGE = 0x4;
-    static final int DUMP = 0x300;
+    public static final int ACKNOWLEDGE = 0x4;
+    public static final int DUMP = 0x300;
 
     /** The type of an error message. An acknowledgment has this type too, with error number 0. */
     private static final int ERROR = 2;
@@ -32,24 +32,30 @@ final class NetlinkMessages {
     private NetlinkMessages() {}
 
     /** A message from the kernel. {@code body} is valid until its socket is used again. */
-    record Message(int type, int sequence, ByteBuffer body) {
+    public record Message(int type, int sequence, ByteBuffer body) {
         /** Whether this message ends the response to a request. */
-        boolean isLast() {
+        public boolean isLast() {
             return type == ERROR || type == DONE;
         }
 
         /** Returns the error number of a final message; 0 on success. */
-        int errno() {
+        public int errno() {
             return -body.getInt(0);
         }
 
-        ByteBuffer attributes() {
-            return slice(body, FAMILY_BYTES, body.limit() - FAMILY_BYTES);
+        /** The attributes of a netfilter message. */
+        public ByteBuffer attributes() {
+            return attributesAfter(FAMILY_BYTES);
+        }
+
+        /** The attributes that follow a structure of this size. */
+        public ByteBuffer attributesAfter(int bytes) {
+            return slice(body, bytes, body.limit() - bytes);
         }
     }
 
     /** Reads the next message from the received data. */
-    static Message next(ByteBuffer received) throws IOException {
+    public static Message next(ByteBuffer received) throws IOException {
         int start = received.position();
         int length = received.remaining() < HEADER_BYTES ? 0 : received.getInt(start);
         if (length < HEADER_BYTES + FAMILY_BYTES || length > received.remaining()) {
@@ -63,7 +69,7 @@ final class NetlinkMessages {
     }
 
     /** Returns the value of the attribute with this type. */
-    static Optional<ByteBuffer> find(ByteBuffer attributes, int type) {
+    public static Optional<ByteBuffer> find(ByteBuffer attributes, int type) {
         for (int offset = 0; offset + ATTRIBUTE_HEADER_BYTES <= attributes.limit(); ) {
             int length = Short.toUnsignedInt(attributes.getShort(offset));
             if (length < ATTRIBUTE_HEADER_BYTES || offset + length > attributes.limit()) {
@@ -77,27 +83,30 @@ final class NetlinkMessages {
         return Optional.empty();
     }
 
-    static byte[] bytes(ByteBuffer value) {
+    public static byte[] bytes(ByteBuffer value) {
         var bytes = new byte[value.limit()];
         value.get(0, bytes);
         return bytes;
     }
 
-    static byte[] request(int type, int flags, int sequence, int family, byte[] attributes) {
-        int length = HEADER_BYTES + FAMILY_BYTES + attributes.length;
+    /** Encodes a netfilter request. */
+    public static byte[] request(int type, int flags, int sequence, int family, byte[] attributes) {
+        return request(type, flags, sequence, concat(new byte[] {(byte) family, 0, 0, 0}, attributes));
+    }
+
+    public static byte[] request(int type, int flags, int sequence, byte[] body) {
+        int length = HEADER_BYTES + body.length;
         return nativeOrderBuffer(length)
                 .putInt(length)
                 .putShort((short) type)
                 .putShort((short) (flags | REQUEST))
                 .putInt(sequence)
                 .putInt(0)
-                .put((byte) family)
-                .position(HEADER_BYTES + FAMILY_BYTES)
-                .put(attributes)
+                .put(body)
                 .array();
     }
 
-    static byte[] attribute(int type, byte[] value) {
+    public static byte[] attribute(int type, byte[] value) {
         int length = ATTRIBUTE_HEADER_BYTES + value.length;
         return nativeOrderBuffer(padded(length))
                 .putShort((short) length)
@@ -106,16 +115,16 @@ final class NetlinkMessages {
                 .array();
     }
 
-    static byte[] attribute(int type, int value) {
+    public static byte[] attribute(int type, int value) {
         return attribute(type, nativeOrderBuffer(Integer.BYTES).putInt(value).array());
     }
 
     /** Encodes an attribute that contains other attributes. */
-    static byte[] nested(int type, byte[]... attributes) {
+    public static byte[] nested(int type, byte[]... attributes) {
         return attribute(type | NESTED, concat(attributes));
     }
 
-    static byte[] concat(byte[]... parts) {
+    public static byte[] concat(byte[]... parts) {
         int length = 0;
         for (var part : parts) {
             length += part.length;
@@ -127,7 +136,7 @@ final class NetlinkMessages {
         return buffer.array();
     }
 
-    private static ByteBuffer nativeOrderBuffer(int length) {
+    public static ByteBuffer nativeOrderBuffer(int length) {
         return ByteBuffer.allocate(length).order(ByteOrder.nativeOrder());
     }
 
