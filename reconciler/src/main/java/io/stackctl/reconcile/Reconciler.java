@@ -58,7 +58,7 @@ public final class Reconciler {
     }
 
     /**
-     * Runs a tick that skips whatever the {@code tickCache} cache records as needing no work. If the memo limits the work
+     * Runs a tick that skips whatever the {@code tickCache} records as needing no work. If the cache limits the work
      * per tick, the rest is left for later ticks.
      */
     public static Tick tick(ClusterState state, Observed observed, Ids ids, TickCache tickCache) {

@@ -102,7 +102,7 @@ final class ReleaseTransitions {
         var revision = release.revision();
         if (revision.awaitsPreDeploy()) {
             // If a service of the release changed in this tick, wait: the change triggers another call in a later tick.
-            // The result is then the same with and without the Memo cache.
+            // The result is then the same with and without the tick cache.
             if (release.owned()
                     .allMatch(service ->
                             draft.state().services().get(service.id()).equals(Optional.of(service)))) {

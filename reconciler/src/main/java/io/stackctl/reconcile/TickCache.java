@@ -40,8 +40,8 @@ import java.util.function.Function;
  * services needs no lookups.
  */
 /**
- * A cache that a leader keeps between ticks to skip unchanged services. It is not state: an empty memo leads to the
- * same result, only more slowly. Each new leader starts with an empty memo. Not thread-safe.
+ * A cache that a leader keeps between ticks to skip unchanged services. It is not state: an empty cache leads to the
+ * same result, only more slowly. Each new leader starts with an empty cache. Not thread-safe.
  */
 public final class TickCache {
     /**
@@ -74,14 +74,14 @@ public final class TickCache {
 
     private final Optional<TickBatches> batches;
 
-    /** Creates an empty memo. The first tick that uses it examines everything. */
+    /** Creates an empty cache. The first tick that uses it examines everything. */
     public TickCache() {
         this.batches = Optional.empty();
     }
 
     /**
-     * Creates a memo that also limits every tick but the first to services with about this many tasks. The other services
-     * are left for the following ticks, so their changes come later than without a memo.
+     * Creates a cache that also limits every tick but the first to services with about this many tasks. The other services
+     * are left for the following ticks, so their changes come later than without a cache.
      */
     public TickCache(int tasksPerTick) {
         if (tasksPerTick < 1) {
@@ -100,7 +100,7 @@ public final class TickCache {
         return new TickWork(batch.dirtyServices(), batch.sweeps(), batch.wakeAt(), staleGateways);
     }
 
-    /** Returns all work that is due, and keeps in the memo only the services that are still idle. */
+    /** Returns all work that is due, and keeps in the cache only the services that are still idle. */
     private TickWork allWork(ClusterState state, Observed observed) {
         if (!skipped.equals(observed.skipped())) {
             // Force a full pass: the last one did not cover the workloads that were skipped then.

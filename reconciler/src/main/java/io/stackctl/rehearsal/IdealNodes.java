@@ -31,7 +31,7 @@ import java.util.TreeSet;
 final class IdealNodes {
     /**
      * An ideal node applies a revision as it is written. That saves the tick that would only notice the acknowledgment,
-     * and a value that never changes lets the reconciler's memo skip the services that wait for a timer.
+     * and a value that never changes lets the reconciler's cache skip the services that wait for a timer.
      */
     private static final Revision EVERY_REVISION = new Revision(Long.MAX_VALUE);
 

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * A {@link Table} as an immutable map. It lets a desired node state share structure with the previous one, so that
  * neither building nor comparing them visits what is unchanged.
  */
-@SuppressWarnings("JdkObsolete") // The released components of NodePicture are sorted maps.
+@SuppressWarnings("JdkObsolete") // The components of DesiredNodeState are sorted maps.
 final class TableMap<K extends Comparable<K>, V> extends AbstractMap<K, V> implements SortedMap<K, V> {
     private final Table<K, V> table;
 

@@ -79,10 +79,11 @@ class SpecFieldCoverageTest {
                 // These belong to a part that is reported as a whole.
                 .filteredOn(
                         component -> !component.matches("(Dependencies|Device|DeviceRequest|Hook|Lease|Schedule)\\..*"))
-                // The servers are read through Naming.validServers. Only the planner sets the repairs. Docker's JSON
+                // The servers are read through ContainerDns.validServers. Only the planner sets the repairs. Docker's
+                // JSON
                 // has swarm's default for an unset setting.
                 .containsExactly(
-                        "Naming.servers",
+                        "ContainerDns.servers",
                         "Rollout.onFailureUnset",
                         "Rollout.orderUnset",
                         "ServiceSpec.repairs",
@@ -97,6 +98,7 @@ class SpecFieldCoverageTest {
                         "HooksExport",
                         "ServiceExport",
                         "VolumeExport",
+                        "TmpfsLabels",
                         "TmpfsOptions"))
                 // Compose files do not set these.
                 .containsExactly(

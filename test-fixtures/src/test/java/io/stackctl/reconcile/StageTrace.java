@@ -14,13 +14,13 @@ public final class StageTrace {
 
     private StageTrace() {}
 
-    /** Runs a full tick, without a memo. */
+    /** Runs a full tick, without a cache. */
     public static Tick tick(ClusterState state, Observed observed, Ids ids, Listener listener) {
         var work = TickWork.everything(state);
         return Reconciler.result(work, run(new TickDraft(state, observed, ids, work), listener));
     }
 
-    /** Runs a tick that skips what the memo knows to be up to date, as the daemon does. */
+    /** Runs a tick that skips what the cache knows to be up to date, as the daemon does. */
     public static Tick tick(ClusterState state, Observed observed, Ids ids, TickCache tickCache, Listener listener) {
         var work = tickCache.workFor(state, observed);
         if (work.isEmpty()) {

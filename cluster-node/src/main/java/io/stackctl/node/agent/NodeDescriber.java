@@ -144,9 +144,11 @@ final class NodeDescriber {
         };
     }
 
-    /** Measures one task of each service that might start first. If the engine cannot tell, no room is enough. */
+    /** Measures one task of each service that might start first, and counts it once for each local task that a batch may replace. If the engine cannot tell, no room is enough. */
     private SortedMap<ServiceId, Long> memoryUsage() {
         var usage = new TreeMap<ServiceId, Long>();
+        var oneTask = new TreeMap<ServiceId, Long>();
+        var localTasks = new TreeMap<ServiceId, Integer>();
         for (TaskRunner runner : runners.get()) {
             TaskAssignment task = runner.instructions().assignment();
             Optional<String> container = runner.container().id();
@@ -155,7 +157,12 @@ final class NodeDescriber {
                     && task.desired() == Desired.RUNNING
                     && Namespace.of(task.spec()).isPresent()
                     && ExclusiveResources.of(task.spec()).isEmpty()) {
-                usage.computeIfAbsent(task.key().service(), _ -> memoryOf(container.get()));
+                ServiceId service = task.key().service();
+                long bytes = oneTask.computeIfAbsent(service, _ -> memoryOf(container.get()));
+                int tasks = localTasks.merge(service, 1, Integer::sum);
+                usage.put(
+                        service,
+                        SecondCopies.ofBatch(bytes, tasks, task.spec().update().parallelism()));
             }
         }
         return usage;

@@ -20,7 +20,7 @@ final class SecondCopies {
     /**
      * One release may replace all services at once, so their copies must fit together, and the smallest ones get the room.
      *
-     * @param usage the bytes that one task of each service uses; asked for only if most of the memory is in use
+     * @param usage the bytes that the second copies of each service need; asked for only if most of the memory is in use
      */
     List<ServiceId> tooLarge(HostMemory memory, Supplier<SortedMap<ServiceId, Long>> usage) {
         long room = memory.available() - RESERVE_BYTES;
@@ -40,5 +40,11 @@ final class SecondCopies {
         }
         tooLarge = found.stream().sorted().toList();
         return tooLarge;
+    }
+
+    /** The bytes that the copies of one batch need. A parallelism of 0 replaces all tasks at once. */
+    static long ofBatch(long bytesPerTask, int localTasks, int parallelism) {
+        int copies = parallelism == 0 ? localTasks : Math.min(localTasks, parallelism);
+        return Math.min(bytesPerTask, Long.MAX_VALUE / copies) * copies;
     }
 }

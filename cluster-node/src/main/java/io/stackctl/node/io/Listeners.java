@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /*
  * The tables in /proc/net would cost milliseconds for each read, because the kernel walks the connections of the whole
@@ -18,6 +20,8 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 /** Asks sock_diag(7) for the listening sockets in the network namespace of the thread that creates it. Not thread-safe. */
 public final class Listeners implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(Listeners.class);
+
     private static final int SOCK_DIAG_BY_FAMILY = 20;
     private static final int AF_INET = 2;
     private static final int AF_INET6 = 10;
@@ -77,7 +81,11 @@ public final class Listeners implements AutoCloseable {
         for (int family : List.of(AF_INET6, AF_INET)) {
             int errno = dump(family, protocol, states, found);
             if (errno == Libc.ENOENT) {
-                NEXT_ATTEMPTS.put(protocol, Deadline.after(MISSING_MODULE_PAUSE));
+                if (NEXT_ATTEMPTS.put(protocol, Deadline.after(MISSING_MODULE_PAUSE)) == null) {
+                    LOG.warn(
+                            "The kernel module {} is missing, so this node cannot see on which ports its tasks listen. Install the module, or reboot if the kernel was upgraded.",
+                            protocol == IPPROTO_UDP ? "udp_diag" : "tcp_diag");
+                }
                 return Optional.empty();
             }
             if (errno != 0) {

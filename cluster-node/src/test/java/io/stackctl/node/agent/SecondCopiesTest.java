@@ -35,6 +35,15 @@ class SecondCopiesTest {
     }
 
     @Test
+    void everyLocalTaskOfABatchNeedsRoom() {
+        assertThat(SecondCopies.ofBatch(90, 3, 1)).isEqualTo(90);
+        assertThat(SecondCopies.ofBatch(90, 3, 2)).isEqualTo(180);
+        assertThat(SecondCopies.ofBatch(90, 3, 0)).isEqualTo(270);
+        assertThat(SecondCopies.ofBatch(90, 1, 5)).isEqualTo(90);
+        assertThat(SecondCopies.ofBatch(Long.MAX_VALUE, 3, 0)).isPositive();
+    }
+
+    @Test
     void aServiceAtTheThresholdDoesNotFlap() {
         assertThat(onSmallServer(130, 1, 100)).containsExactly(SHOP);
         assertThat(onSmallServer(136, 1, 100)).containsExactly(SHOP);

@@ -75,7 +75,7 @@ public final class Leader {
     /** Whether the next turn's proposal is lost instead of committed. */
     private boolean losesNext;
 
-    /** If {@code looksTwice} is set, each tick also runs without the memo, and the results are compared. */
+    /** If {@code looksTwice} is set, each tick also runs without the cache, and the results are compared. */
     Leader(World world, Optional<PlantedBug> bug, boolean looksTwice, int tasksPerTick) {
         this.world = world;
         this.bug = bug;
@@ -289,7 +289,7 @@ public final class Leader {
                 .withWallOffset(wallOffset);
     }
 
-    /** Checks that a tick gives the same result with and without the memo. */
+    /** Checks that a tick gives the same result with and without the cache. */
     private Tick compared(ClusterState state, Observed observed) {
         int before = lastId;
         var full = StageTrace.tick(state, observed, this::newId, this::compare);
@@ -300,11 +300,11 @@ public final class Leader {
         lastId = after;
         Violation.unless(
                 full.changes().equals(quick.changes()),
-                "the memo produces different changes: %s instead of %s",
+                "the cache produces different changes: %s instead of %s",
                 quick.changes(),
                 full.changes());
         Violation.unless(
-                full.wakeAt().equals(quick.wakeAt()), "the memo wakes at %s, not %s", quick.wakeAt(), full.wakeAt());
+                full.wakeAt().equals(quick.wakeAt()), "the cache wakes at %s, not %s", quick.wakeAt(), full.wakeAt());
         return full;
     }
 

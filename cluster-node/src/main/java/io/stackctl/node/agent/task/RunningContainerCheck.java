@@ -32,7 +32,7 @@ final class RunningContainerCheck {
     private final StaleImageCheck staleImageCheck;
     private final FailedCheckReports failedChecks;
     private final EarlyHealthChecks earlyChecks;
-    private Optional<Duration> healthySince = Optional.empty();
+    private Optional<Duration> routableSince = Optional.empty();
     private Optional<Duration> hookFailedAt = Optional.empty();
     private Optional<String> portWarning = Optional.empty();
     private Optional<ContainerState> watchedForPorts = Optional.empty();
@@ -136,7 +136,12 @@ final class RunningContainerCheck {
                 container.health() != Health.NONE && context.runtime().isPausedByDaemon(container.container());
         Health health = container.paused() && !resultApplies ? Health.SUSPENDED : container.health();
         return switch (health) {
-            case NONE -> checkPorts(task, container, false);
+            case NONE -> {
+                Duration proxyDelay = remainingProxyDelay(task, container);
+                yield proxyDelay.isPositive()
+                        ? NextStep.onSignalOrAfter(proxyDelay)
+                        : checkPorts(task, container, false);
+            }
             // A running task has passed a check, even if the engine has yet to run its own first one.
             case STARTING -> isStarting() ? NextStep.ON_SIGNAL : checkPorts(task, container, true);
             case SUSPENDED -> NextStep.onSignalOrAfter(AgentLimits.PAUSE_POLL_INTERVAL);
@@ -153,8 +158,8 @@ final class RunningContainerCheck {
             return Duration.ZERO;
         }
         Duration now = context.leases().clock().uptime();
-        Duration since = healthySince.orElse(now);
-        healthySince = Optional.of(since);
+        Duration since = routableSince.orElse(now);
+        routableSince = Optional.of(since);
         return since.plus(TraefikProxies.RELOAD_TIME).minus(now);
     }
 

@@ -49,11 +49,13 @@ final class NodeReports {
                     .with(existing.networks())
                     .withAttached(existing.attached())
                     .withSyncError(existing.syncError())
-                    .withVersion(existing.version());
+                    .withVersion(existing.version())
+                    .withTooLargeToDouble(existing.tooLargeToDouble());
         }
         boolean bypassChosen =
                 existing.dataPath().filter(DataPath::bypassChosen).isPresent();
-        return reported.with(reported.dataPath().map(path -> path.withBypassChosen(bypassChosen)));
+        return reported.with(reported.dataPath().map(path -> path.withBypassChosen(bypassChosen)))
+                .withTooLargeToDouble(existing.tooLargeToDouble());
     }
 
     /**

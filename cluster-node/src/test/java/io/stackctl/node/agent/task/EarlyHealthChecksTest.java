@@ -183,6 +183,29 @@ class EarlyHealthChecksTest {
         assertThat(executed).isEmpty();
     }
 
+    @Test
+    void aTaskWithoutACheckAlsoWaitsForTraefik() {
+        listenOn(80);
+        Duration startedAt = fixture.clock.uptime();
+        fixture.follow(nodeState(1).with(task("t1").predecessorPorts(80).label("traefik.enable", "true")));
+
+        Await.until("the task runs", WorkerFixture.LIMIT, () -> {
+            boolean runs = fixture.status("t1")
+                    .filter(status -> status.phase() == Phase.RUNNING)
+                    .isPresent();
+            if (!runs
+                    && fixture.status("t1")
+                            .filter(status -> status.phase() == Phase.STARTING)
+                            .isPresent()) {
+                fixture.clock.pass(Duration.ofMillis(100));
+                fixture.engine.health("t1", Health.NONE, "");
+            }
+            return runs;
+        });
+
+        assertThat(fixture.clock.uptime().minus(startedAt)).isGreaterThanOrEqualTo(TraefikProxies.RELOAD_TIME);
+    }
+
     @ParameterizedTest
     @CsvSource({
         "traefik:v3, --providers.docker, front, true",

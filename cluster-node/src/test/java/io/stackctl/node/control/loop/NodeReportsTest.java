@@ -14,6 +14,7 @@ import io.stackctl.cluster.NetworkId;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeCondition;
 import io.stackctl.cluster.NodeCondition.Kind;
+import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.reason.Advice;
 import io.stackctl.event.ClusterEvents;
 import io.stackctl.fixtures.NodeBuilder;
@@ -96,8 +97,10 @@ class NodeReportsTest {
     @Test
     void aReconnectKeepsTheFieldsThatAreNewerThanTheHello() throws Exception {
         var path = new DataPath("192.0.2.1", 1450).withBypassChosen(true);
-        var full =
-                NodeBuilder.withLogFormat(NODE, LogFormat.HIGHEST).description().with(Optional.of(path));
+        var full = NodeBuilder.withLogFormat(NODE, LogFormat.HIGHEST)
+                .description()
+                .with(Optional.of(path))
+                .withTooLargeToDouble(List.of(new ServiceId("shop")));
         state = state.with(NodeReports.descriptionReported(state, NODE.id(), full, now));
         var hello = NodeCodec.fromMessage(
                 FieldFormats.withoutNewerFields(NodeCodec.toMessage(full), Feature.MINIMUM_FORMAT));
@@ -109,7 +112,8 @@ class NodeReportsTest {
 
     @Test
     void theMergeOfAHelloKnowsEveryNewerField() {
-        assertThat(newerFields(NodeDescriptionMessage.getDescriptor())).containsExactly("bypass_chosen");
+        assertThat(newerFields(NodeDescriptionMessage.getDescriptor()))
+                .containsExactlyInAnyOrder("bypass_chosen", "too_large_to_double");
     }
 
     private static Stream<String> newerFields(Descriptor type) {
