@@ -41,20 +41,17 @@ final class KeptServices {
         return new KeptServices(release);
     }
 
-    /** Those whose data an old image could hurt, unless the file or the deploy has chosen a failure action for them. */
+    /** Those whose data an old image could hurt, unless their failure action is an explicit {@code rollback}. */
     static KeptServices forData(Release release) {
         var kept = new KeptServices(release);
-        // Only a default rollback leaves a service that sets another action, and a later one must not hurt it either.
-        boolean continuesRollback = release.revision().restores().isPresent()
-                && release.services().map(kept.state::spec).anyMatch(release::usesDefaultAction);
-        kept.keepUpgradedData(continuesRollback);
-        kept.keepDependencies(Optional.empty());
+        kept.keepUpgradedData();
+        kept.keepRelated(Optional.empty());
         return kept;
     }
 
     static KeptServices byDefault(Release release, DefaultRollback rollback) {
         var kept = new KeptServices(release);
-        kept.keepUpgradedData(/* whateverTheAction= */ true);
+        kept.keepUpgradedData();
         for (Service live : release.services().toList()) {
             ServiceSpec spec = kept.state.spec(live);
             boolean changed = release.changes(live.id());
@@ -67,24 +64,16 @@ final class KeptServices {
                 kept.keep(live, kept.isNew(live) ? "it has already started" : "a rollback would run it again");
             }
         }
-        kept.keepDependencies(Optional.of(rollback));
+        kept.keepRelated(Optional.of(rollback));
         return kept;
     }
 
-    /** With {@code whateverTheAction}, only {@code failure_action: rollback} exempts a service. */
-    private void keepUpgradedData(boolean whateverTheAction) {
+    private void keepUpgradedData() {
         List<ServiceSpec> dropped = target.services().values().stream()
                 .filter(key -> release.key(key.service()).isEmpty())
                 .map(state::spec)
                 .toList();
-        for (Service live : release.services().toList()) {
-            ServiceSpec spec = state.spec(live);
-            boolean isProtected = release.usesDefaultAction(spec)
-                    || ((whateverTheAction || hadDefaultAction(live))
-                            && spec.update().onFailure() != Rollout.OnFailure.ROLLBACK);
-            if (!isProtected || !release.changes(live.id())) {
-                continue;
-            }
+        for (Service live : release.services().filter(this::isProtected).toList()) {
             target.specOf(live.id()).map(state::spec).ifPresent(earlier -> keepIfUpgraded(live, earlier));
             // After a rename or a change of mode, the undo would hand the data back to the former service.
             for (ServiceSpec former : isNew(live) ? dropped : List.<ServiceSpec>of()) {
@@ -93,14 +82,21 @@ final class KeptServices {
         }
     }
 
-    /** A {@code service update} that joins the release has swarm's defaults, but must not end the protection. */
-    private boolean hadDefaultAction(Service live) {
-        return release.revision().origin() instanceof RevisionOrigin.ManualChange
-                && release.stack().revisions().stream()
-                        .filter(revision -> revision.number() > target.number())
-                        .flatMap(revision -> revision.specOf(live.id()).stream())
-                        .map(state::spec)
-                        .anyMatch(release::usesDefaultAction);
+    /** Whether the release changes the service, and nobody has allowed its old image to return to its data. */
+    private boolean isProtected(Service live) {
+        ServiceSpec spec = state.spec(live);
+        return release.changes(live.id())
+                && (release.usesDefaultAction(spec)
+                        || (release.requestedAction(spec) != Rollout.OnFailure.ROLLBACK && !isFromDockerClient()));
+    }
+
+    /** Docker's clients keep swarm's behavior. A {@code service update} follows the release that it has joined. */
+    private boolean isFromDockerClient() {
+        return release.stack().revisions().reversed().stream()
+                .map(StackRevision::origin)
+                .filter(origin -> !(origin instanceof RevisionOrigin.ManualChange))
+                .limit(1)
+                .anyMatch(RevisionOrigin.DockerApi.class::isInstance);
     }
 
     private boolean keepIfUpgraded(Service live, ServiceSpec earlier) {
@@ -108,6 +104,48 @@ final class KeptServices {
         storage.ifPresent(name -> keep(live, "its new image may have upgraded the files in " + name));
         protectsData |= storage.isPresent();
         return storage.isPresent();
+    }
+
+    /** Each kept service may need further ones. Every pass but the last adds a service, so the loop ends. */
+    private void keepRelated(Optional<DefaultRollback> rollback) {
+        int before;
+        do {
+            before = reasons.size();
+            keepDependencies(rollback);
+            keepSharedData(rollback);
+        } while (reasons.size() > before);
+    }
+
+    /**
+     * Keeps the services whose files another service may have upgraded: a kept one, a dependency, or one with the same
+     * new image. A job or migration needs no such protection from the default rollback, which does not run its old version.
+     */
+    private void keepSharedData(Optional<DefaultRollback> rollback) {
+        List<Service> changed =
+                release.services().filter(live -> release.changes(live.id())).toList();
+        for (Service live : changed) {
+            ServiceSpec earlier = target.specOf(live.id()).map(state::spec).orElse(null);
+            if (earlier == null
+                    || contains(live)
+                    || !isProtected(live)
+                    || UpgradedData.hasSameImage(state.spec(live), earlier)
+                    || rollback.filter(found -> found.runsOnce(live)).isPresent()) {
+                continue;
+            }
+            for (Service writer : changed) {
+                if (contains(writer) || (isProtected(writer) && upgradesFor(writer, live))) {
+                    UpgradedData.sharedWith(state, writer, earlier, target).ifPresent(storage -> {
+                        keep(live, "the new image of " + writer.name() + " may have upgraded the files in " + storage);
+                        protectsData = true;
+                    });
+                }
+            }
+        }
+    }
+
+    private boolean upgradesFor(Service writer, Service live) {
+        return UpgradedData.hasSameImage(state.spec(writer), state.spec(live))
+                || dependencies(release, live).contains(writer);
     }
 
     /** A kept definition must neither lose a service that the release has added for it, nor skip its migration. */
@@ -175,9 +213,10 @@ final class KeptServices {
             parts.add("the same holds for " + (reasons.size() - MAX_EXPLAINED) + " more");
         }
         if (protectsData) {
-            parts.add(
-                    "failure_action: rollback would allow that. If the old image can use those files, run: stackctl rollback --to "
-                            + target.number() + " " + release.stack().name());
+            String setting =
+                    release.revision().onFailure().isPresent() ? "--on-failure rollback" : "failure_action: rollback";
+            parts.add(setting + " would allow that. If the old image can use those files, run: stackctl rollback --to "
+                    + target.number() + " " + release.stack().name());
         }
         return String.join("; ", parts);
     }

@@ -5,6 +5,7 @@ import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.Task;
+import io.stackctl.release.Release;
 import io.stackctl.release.Scaling;
 import io.stackctl.spec.PortSpec;
 import io.stackctl.spec.ServiceSpec;
@@ -67,7 +68,7 @@ final class ServicePlanner {
     void compare(Service live, ServiceSpec running, ServiceSpec requested) {
         var withVolumes = AnonymousVolumePlanner.forChangedService(
                 draft, live, running, VolumeDrivers.keepExisting(draft, requested));
-        var wanted = withoutRespelling(running, withVolumes);
+        var wanted = withoutRespelling(live, running, withVolumes);
         if (!ModeText.of(running.mode()).equals(ModeText.of(wanted.mode()))) {
             draft.refusals.add(
                     new Refusal.ModeChange(live.name(), ModeText.of(running.mode()), ModeText.of(wanted.mode())));
@@ -94,7 +95,7 @@ final class ServicePlanner {
      * A deploy of an equivalent spec leaves the service as it is. An update of a single service stores the spec without
      * replacing tasks, because Engine API clients expect to read back what they wrote.
      */
-    private ServiceSpec withoutRespelling(ServiceSpec running, ServiceSpec wanted) {
+    private ServiceSpec withoutRespelling(Service live, ServiceSpec running, ServiceSpec wanted) {
         boolean respelled = draft.isStackPlan()
                 && !Images.equalIgnoringPlatforms(running, wanted)
                 && Images.equalIgnoringPlatforms(
@@ -102,7 +103,11 @@ final class ServicePlanner {
                                 .withUnsetOf(wanted)
                                 .normalized(),
                         ProjectLabels.comparableWith(running, wanted).normalized());
-        return respelled ? running : wanted;
+        if (!respelled) {
+            return wanted;
+        }
+        // The deploy resumes a failed rollout, and the tasks that it replaces get the file's defaults.
+        return Release.failure(live).isPresent() ? running.withUnsetOf(wanted) : running;
     }
 
     private void resume(Service live, ServiceSpec running, ServiceSpec wanted) {

@@ -76,8 +76,10 @@ public final class ServicePlans {
         var references = references(draft);
         var running = state.spec(live);
         var edited = IngressNetwork.attachIfNeeded(draft, references.resolved(spec));
-        // Only a compose file asks for the cluster's defaults, so this rollout keeps swarm's.
-        var wanted = edited.keepsTasksOf(running) ? edited : edited.withSwarmDefaults();
+        // Only a compose file asks for the cluster's defaults, so this rollout keeps swarm's. A restart still runs the
+        // file's tasks.
+        boolean sameTasks = edited.withForceUpdate(running.forceUpdate()).keepsTasksOf(running);
+        var wanted = sameTasks ? edited : edited.withSwarmDefaults();
         var edit = ManualEdit.update(state, live, wanted, "update");
         edit.refusal().ifPresent(draft.refusals::add);
         new ServicePlanner(draft, references).compare(live, running, Images.withKnownPlatforms(wanted, running));

@@ -45,11 +45,6 @@ public final class UpgradedData {
         if (hasSameImage(current, earlier)) {
             return Optional.empty();
         }
-        Stream<String> named = AnonymousVolumes.mounts(current).stream()
-                .filter(mount -> !(mount instanceof MountSpec.Volume volume && volume.disposable()))
-                .flatMap(mount -> WrittenStorage.of(current, mount, ANY_SLOT).stream())
-                .filter(storage -> storage.isWrittenBy(earlier, ANY_SLOT))
-                .map(WrittenStorage::description);
         // A node may have found the data only after the earlier spec was stored.
         boolean sameVolumes = current.name().equals(earlier.name())
                 && AnonymousVolumes.generationInNames(current) == AnonymousVolumes.generationInNames(earlier)
@@ -57,7 +52,24 @@ public final class UpgradedData {
         Stream<String> anonymous = AnonymousVolumes.paths(current).stream()
                 .filter(_ -> sameVolumes)
                 .map(path -> "its anonymous volume at " + path);
-        return Stream.concat(anonymous, named).findFirst();
+        return Stream.concat(anonymous, namedStorage(current, earlier)).findFirst();
+    }
+
+    /** Describes storage of another service's spec {@code earlier} on which {@code writer} may have started a new image. */
+    static Optional<String> sharedWith(ClusterState state, Service writer, ServiceSpec earlier, StackRevision target) {
+        ServiceSpec current = state.spec(writer);
+        ServiceSpec own = target.specOf(writer.id()).map(state::spec).orElse(earlier);
+        return namedStorage(current, earlier)
+                .findFirst()
+                .filter(_ -> !hasSameImage(current, own) && mayHaveStartedOtherImage(state, writer, own, target));
+    }
+
+    private static Stream<String> namedStorage(ServiceSpec current, ServiceSpec earlier) {
+        return AnonymousVolumes.mounts(current).stream()
+                .filter(mount -> !(mount instanceof MountSpec.Volume volume && volume.disposable()))
+                .flatMap(mount -> WrittenStorage.of(current, mount, ANY_SLOT).stream())
+                .filter(storage -> storage.isWrittenBy(earlier, ANY_SLOT))
+                .map(WrittenStorage::description);
     }
 
     /** The task history proves the opposite only if it reaches back to the earlier image, or the service is new. */
@@ -90,7 +102,7 @@ public final class UpgradedData {
                 || status.exitCode().isPresent();
     }
 
-    private static boolean hasSameImage(ServiceSpec first, ServiceSpec second) {
+    static boolean hasSameImage(ServiceSpec first, ServiceSpec second) {
         return first.container().image().equals(second.container().image());
     }
 }

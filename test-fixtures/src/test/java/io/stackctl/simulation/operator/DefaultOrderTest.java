@@ -166,6 +166,41 @@ class DefaultOrderTest {
         assertThat(release(SERVER, OrderReason.HAS_CLIENTS).interrupted()).isEmpty();
     }
 
+    @Test
+    void aRestartStartsFirstAndKeepsTheDefaults() {
+        deploy(SERVER);
+        var overlap = SlotOverlap.watch(cluster);
+
+        cluster.update(spec -> spec.withForceUpdate(spec.forceUpdate() + 1));
+
+        assertThat(overlap.seen()).isTrue();
+        assertThat(world.state.spec(task().spec()).update()).isEqualTo(SERVER.update());
+    }
+
+    @Test
+    void theDeployAfterAServiceUpdateStartsFirstAgain() {
+        deploy(SERVER);
+        var overlap = SlotOverlap.watch(cluster);
+        cluster.update(spec -> edit(spec, "container.image good:3"));
+        assertThat(overlap.seen()).isFalse();
+
+        ObservedRollout rollout = deploy(SERVER);
+
+        assertThat(effect(rollout).defaultReason()).contains(OrderReason.HAS_CLIENTS);
+        assertThat(rollout.interrupted()).isEmpty();
+        assertThat(overlap.seen()).isTrue();
+    }
+
+    @Test
+    void aDeployThatResumesAFailedServiceUpdateUsesTheDefaults() {
+        deploy(SERVER);
+        cluster.update(spec -> edit(spec, "container.image missing:2"));
+
+        ObservedRollout rollout = deploy(edit(SERVER, "container.image missing:2"));
+
+        assertThat(effect(rollout).defaultReason()).contains(OrderReason.HAS_CLIENTS);
+    }
+
     private ObservedRollout deploy(ServiceSpec spec) {
         return cluster.deploy(spec, spec).orElseThrow();
     }

@@ -5,6 +5,7 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Progress;
+import io.stackctl.cluster.Service;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.Task;
 import io.stackctl.fixtures.SpecBuilder;
@@ -36,6 +37,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** A healthy cluster that runs one command at a time under requests, and reports what happened. */
@@ -76,6 +78,15 @@ final class EditedCluster {
 
     Optional<ObservedRollout> deploy(ServiceSpec from, ServiceSpec to, List<ServiceSpec> sidecars) {
         return read(to, sidecars).flatMap(request -> observe(request, false, from, to));
+    }
+
+    /** Changes the service as {@code service update} and {@code restart} do, and waits for the rollout. */
+    void update(UnaryOperator<ServiceSpec> edit) {
+        Service live = world.service(EditScenario.SERVICE).orElseThrow();
+        var request = handlers.update(live, edit.apply(world.state.spec(live)), false);
+        Violation.unless(handlers.query(request).isPresent(), "the update is refused");
+        awaitEnd();
+        world.settle(AFTERMATH);
     }
 
     World world() {

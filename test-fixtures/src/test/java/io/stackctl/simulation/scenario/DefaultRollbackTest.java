@@ -28,6 +28,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -137,6 +138,82 @@ class DefaultRollbackTest {
 
         assertThat(deploy(db("good:2"), "web broken:11 rolls-back" + AFTER_DB)).isInstanceOf(Verdict.RolledBack.class);
         assertThat(serving("a_db")).containsExactly("good:2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aPlainRollbackSparesAPausedDatabase(boolean byOption) {
+        String db = byOption ? db("%s") : "db %s replicas=1 volume=data";
+        deploy(db.formatted("good:1"), "web good:10" + AFTER_DB);
+        steps.accepted(new OperatorCommand.Deploy(
+                file("a", db.formatted("good:2"), "web broken:11" + AFTER_DB),
+                true,
+                0,
+                Optional.of(OnFailure.PAUSE).filter(_ -> byOption),
+                false,
+                false,
+                0));
+        assertThat(outcome()).isInstanceOf(Verdict.Failed.class);
+
+        steps.accepted(ROLLBACK);
+        steps.outcome();
+        assertThat(serving("a_web")).containsOnly("good:10");
+        assertThat(serving("a_db")).containsExactly("good:2");
+
+        steps.accepted(ROLLBACK);
+        steps.outcome();
+        assertThat(serving("a_db")).containsExactly("good:2");
+
+        steps.accepted(new OperatorCommand.Rollback("a", 1));
+        steps.outcome();
+        assertThat(serving("a_db")).containsExactly("good:1");
+    }
+
+    @Test
+    void theRollbackOfAnotherServiceSparesADatabaseThatSetsPause() {
+        String db = "db %s replicas=1 volume=data";
+        deploy(db.formatted("good:1"), "web good:10 rolls-back" + AFTER_DB);
+
+        assertThat(deploy(db.formatted("good:2"), "web broken:11 rolls-back" + AFTER_DB))
+                .isInstanceOf(Verdict.RolledBack.class);
+        assertThat(serving("a_db")).containsExactly("good:2");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "volume=data, missing:11",
+        "volume=data read-only, good:10",
+        "volume=other, good:10",
+        "volume=data rolls-back, good:10"
+    })
+    void aWorkerKeepsItsImageIfItWritesWhatAnotherServiceHasUpgraded(String settings, String expected) {
+        String worker = "worker %s " + settings + AFTER_DB;
+        deploy(db("good:1"), unset(worker.formatted("good:10")), unset("web good:20"));
+
+        deploy(db("good:2"), unset(worker.formatted("missing:11")), unset("web good:21"));
+
+        assertThat(serving("a_db")).containsExactly("good:2");
+        assertThat(serving("a_web")).containsExactly("good:20");
+        assertThat(image("a_worker")).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aWorkerKeepsItsImageAfterAMigrationOfItsData(boolean migrationIsNew) {
+        String migrate = unset("migrate %s volume=data one-shot");
+        String worker = unset("worker %s volume=data");
+        if (migrationIsNew) {
+            deploy(worker.formatted("good:10"), unset("web good:20"));
+        } else {
+            deploy(migrate.formatted("batch:1"), worker.formatted("good:10") + AFTER_MIGRATION, unset("web good:20"));
+        }
+
+        deploy(migrate.formatted("batch:2"), worker.formatted("missing:11") + AFTER_MIGRATION, unset("web good:21"));
+        assertThat(image("a_worker")).isEqualTo("missing:11");
+
+        var _ = steps.scenario.operator.run(ROLLBACK);
+        steps.scenario.comesToRest();
+        assertThat(image("a_worker")).isEqualTo("missing:11");
     }
 
     @Test
