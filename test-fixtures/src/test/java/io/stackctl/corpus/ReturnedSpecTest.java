@@ -156,20 +156,26 @@ class ReturnedSpecTest {
         assertThat(services).hasSize(3);
         for (var service : services) {
             assertThat(returned(service, DefaultValues.LEFT_OUT)).isEqualTo(service);
-// Inserted defaults cannot be told from --update-order stop-first, which must win over an unset order.
-assertThat(returned(service, DefaultValues.SHOWN).withSwarmDefaults()).isEqualTo(service.withSwarmDefaults());
+            // Inserted defaults cannot be told from --update-order stop-first, which must win over an unset order.
+            assertThat(returned(service, DefaultValues.SHOWN).withSwarmDefaults())
+                    .isEqualTo(service.withSwarmDefaults());
         }
     }
 
     @Test
-void anOrderThatAClientStatesIsNoLongerUnset() throws Exception {
-ServiceSpec service = services(List.of("a.yml"), Environment.of(Map.of()), CaseFiles.of(Map.of("a.yml", "services: {a: {image: a}}"))).getFirst();
+    void anOrderThatAClientStatesIsNoLongerUnset() throws Exception {
+        ServiceSpec service = services(
+                        List.of("a.yml"),
+                        Environment.of(Map.of()),
+                        CaseFiles.of(Map.of("a.yml", "services: {a: {image: a}}")))
+                .getFirst();
 
-assertThat(returned(service, DefaultValues.LEFT_OUT).update().orderUnset()).isTrue();
-assertThat(returned(service, DefaultValues.SHOWN).update().orderUnset()).isFalse();
-}
+        assertThat(returned(service, DefaultValues.LEFT_OUT).update().orderUnset())
+                .isTrue();
+        assertThat(returned(service, DefaultValues.SHOWN).update().orderUnset()).isFalse();
+    }
 
-@Test
+    @Test
     void whatNoUserChoseIsSentWhereItIsRequested() {
         var service = NewService.of("web", "nginx");
         var fields = List.of("UpdateConfig", "RollbackConfig", "RestartPolicy", "StopGracePeriod");
