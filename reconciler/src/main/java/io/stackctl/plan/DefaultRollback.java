@@ -97,7 +97,7 @@ final class DefaultRollback {
         return tasks(live)
                 .filter(task -> !task.createdAt().isBefore(release.revision().at())
                         || (release.changes(live.id()) && task.version().equals(live.version())))
-                .anyMatch(UpgradedData::mayHaveStarted);
+                .anyMatch(UpgradedStorage::mayHaveStarted);
     }
 
     private Stream<Task> tasks(Service live) {

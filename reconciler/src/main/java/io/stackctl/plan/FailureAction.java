@@ -47,7 +47,7 @@ public record FailureAction(String service, Rollout.OnFailure action, Reason rea
         if (!planned.usesDefaultAction(spec)) {
             return planned.revision().onFailure().isPresent() ? Reason.OPTION : Reason.FILE;
         }
-        if (earlier.flatMap(old -> UpgradedData.storage(spec, old)).isPresent()) {
+        if (earlier.flatMap(old -> UpgradedStorage.storage(spec, old)).isPresent()) {
             return Reason.DATA;
         }
         boolean runsOnce = spec.mode().job()

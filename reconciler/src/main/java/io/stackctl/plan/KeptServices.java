@@ -100,7 +100,7 @@ final class KeptServices {
     }
 
     private boolean keepIfUpgraded(Service live, ServiceSpec earlier) {
-        Optional<String> storage = UpgradedData.of(state, live, earlier, target);
+        Optional<String> storage = UpgradedStorage.of(state, live, earlier, target);
         storage.ifPresent(name -> keep(live, "its new image may have upgraded the files in " + name));
         protectsData |= storage.isPresent();
         return storage.isPresent();
@@ -128,13 +128,13 @@ final class KeptServices {
             if (earlier == null
                     || contains(live)
                     || !isProtected(live)
-                    || UpgradedData.hasSameImage(state.spec(live), earlier)
+                    || UpgradedStorage.hasSameImage(state.spec(live), earlier)
                     || rollback.filter(found -> found.runsOnce(live)).isPresent()) {
                 continue;
             }
             for (Service writer : changed) {
                 if (contains(writer) || (isProtected(writer) && upgradesFor(writer, live))) {
-                    UpgradedData.sharedWith(state, writer, earlier, target).ifPresent(storage -> {
+                    UpgradedStorage.sharedWith(state, writer, earlier, target).ifPresent(storage -> {
                         keep(live, "the new image of " + writer.name() + " may have upgraded the files in " + storage);
                         protectsData = true;
                     });
@@ -144,7 +144,7 @@ final class KeptServices {
     }
 
     private boolean upgradesFor(Service writer, Service live) {
-        return UpgradedData.hasSameImage(state.spec(writer), state.spec(live))
+        return UpgradedStorage.hasSameImage(state.spec(writer), state.spec(live))
                 || dependencies(release, live).contains(writer);
     }
 

@@ -12,7 +12,7 @@ import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskKey;
 import io.stackctl.cluster.reason.WaitReason;
-import io.stackctl.plan.UpgradedData;
+import io.stackctl.plan.UpgradedStorage;
 import io.stackctl.reconcile.WriterRanks.Rank;
 import io.stackctl.release.Release;
 import io.stackctl.spec.AnonymousVolumes;
@@ -67,7 +67,7 @@ final class Writers {
             }
             if (own.rank() == Rank.FALLBACK) {
                 Optional<Service> successor = Release.of(draft.state(), service(own))
-                        .flatMap(release -> UpgradedData.successor(release, draft.spec(task)));
+                        .flatMap(release -> UpgradedStorage.successor(release, draft.spec(task)));
                 if (successor.isPresent()) {
                     return Optional.of(new WaitReason.Storage(
                             own.storage().description(), successor.get().name()));

@@ -7,8 +7,8 @@ import io.stackctl.spec.NodeAccess;
 import io.stackctl.spec.PortSpec;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.project.SharedNamespaces;
+import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -22,7 +22,7 @@ public final class ExclusiveResources {
     private static final Pattern DEVICE_PATHS = Pattern.compile("/dev(/.*)?");
 
     /** Commonly mounted without {@code :ro}, and never written. */
-    private static final Set<String> TIME_ZONE_FILES = Set.of("/etc/localtime", "/etc/timezone");
+    private static final List<String> TIME_ZONE_FILES = List.of("/etc/localtime", "/etc/timezone");
 
     private ExclusiveResources() {}
 

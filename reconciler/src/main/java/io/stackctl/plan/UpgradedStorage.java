@@ -18,10 +18,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Finds the data that a new image may have upgraded, and that the old image could then refuse or damage. */
-public final class UpgradedData {
+public final class UpgradedStorage {
     private static final Slot ANY_SLOT = new Slot.Replica(1);
 
-    private UpgradedData() {}
+    private UpgradedStorage() {}
 
     /** The new service that has taken over the data of a pruned one with another image, and does not hand it back by default. */
     public static Optional<Service> successor(Release release, ServiceSpec pruned) {
@@ -85,7 +85,7 @@ public final class UpgradedData {
                 || tasks.stream()
                         .filter(task -> !task.createdAt().isBefore(target.at())
                                 && !hasSameImage(state.spec(task.spec()), earlier))
-                        .anyMatch(UpgradedData::mayHaveStarted);
+                        .anyMatch(UpgradedStorage::mayHaveStarted);
     }
 
     /** A task that is allowed to run counts, because its node may start it before it learns of a rollback. */
