@@ -138,7 +138,13 @@ public final class ReleaseSequence implements AutoCloseable {
         if (output.code() == 0 || !undoesServicesAlone()) {
             progress(output, "web").checkDeploy(web(release), output.code() == 0, restored.map(ReleaseSequence::web));
         }
-        progress(output, "api").checkDeploy(api(release), output.code() == 0, restored.map(ReleaseSequence::api));
+        // A job sets no failure action. The default rollback leaves it, so the deploy fails, but it restores the rest.
+        boolean leavesJob = output.code() == FAILED
+                && release.shape() == PlantedRelease.Shape.JOB
+                && release.onFailure().isEmpty();
+        progress(output, "api")
+                .checkDeploy(
+                        api(release), output.code() == 0, (leavesJob ? converged : restored).map(ReleaseSequence::api));
     }
 
     /** Until a stack has converged, a failed service returns to its previous spec, and no revision records why. */
