@@ -49,13 +49,16 @@ final class BrokenSlots {
 
     /** The restart history for the task that updates the slot. */
     Attempts attemptsOfReplacement(SlotTasks slotTasks) {
+        return isBroken(slotTasks) ? ALREADY_FAILING : Attempts.NONE;
+    }
+
+    /** Whether the task that an update replaces in the slot is broken at this moment. */
+    boolean isBroken(SlotTasks slotTasks) {
         Task old = slotTasks.isOccupied() ? slotTasks.occupants().getFirst() : slotTasks.newest();
         if (isHealthy(slotTasks, old) || !SlotHealth.isLongRunning(draft.spec(service))) {
-            return Attempts.NONE;
+            return false;
         }
-        return SlotHealth.wasAlreadyBroken(slotTasks, old) || failsAlone(slotTasks, old)
-                ? ALREADY_FAILING
-                : Attempts.NONE;
+        return SlotHealth.wasAlreadyBroken(slotTasks, old) || failsAlone(slotTasks, old);
     }
 
     /** Whether the task does not work although its spec works in another slot. */

@@ -125,10 +125,12 @@ final class RolloutStep {
     /** Stops the new tasks that are about to take over from serving tasks, and returns whether there were any. */
     private boolean withdrawReplacements() {
         boolean withdrawn = false;
+        var broken = new BrokenSlots(draft, service);
         for (SlotRolloutState slot : slots.all()) {
+            // The old task of a slot that was broken may work again, for example because its node has returned.
             if (slot.stage() != SlotRolloutState.Stage.IN_WORK
-                    || slot.availability().countsAsFailure()
-                    || slot.wasAlreadyBroken()) {
+                    || slot.availability().state() == SlotAvailability.State.FAILING
+                    || (slot.wasAlreadyBroken() && broken.isBroken(slot.slotTasks()))) {
                 continue;
             }
             List<Task> tasks = slot.slotTasks().occupants();
