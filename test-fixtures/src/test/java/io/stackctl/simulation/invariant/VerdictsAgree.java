@@ -44,7 +44,7 @@ public final class VerdictsAgree implements Invariant {
                 ofUnchangedDeploy);
 
         List<ServiceState> services = status.services().stream()
-                .filter(service -> service.spec().schedule().isEmpty())
+                .filter(service -> service.spec().schedule().isEmpty() && !isJobOfUndoneRelease(world, service))
                 .toList();
         List<ServiceHealth> health = services.stream()
                 .map(service -> ServiceHealth.of(service, status.nodes(), world.now))
@@ -72,6 +72,15 @@ public final class VerdictsAgree implements Invariant {
             Violation.unless(
                     !crashLoop || !allNodesUp, "the wait continues although a crash loop is listed: %s", health);
         }
+    }
+
+    /** The job of a failed pre-deploy command is kept, but the verdict is about the revision that was restored after it. */
+    private static boolean isJobOfUndoneRelease(World world, ServiceState service) {
+        return service.service().preDeploy()
+                && StackPhase.find(world.state, EditScenario.STACK, false).stream()
+                        .flatMap(stack -> stack.revisions().stream())
+                        .anyMatch(revision -> revision.restores().isPresent()
+                                && revision.at().isAfter(service.service().createdAt()));
     }
 
     private static boolean isFailing(ServiceHealth health) {
