@@ -18,9 +18,11 @@ import io.stackctl.simulation.engine.Images;
 import io.stackctl.simulation.engine.World;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.volume.VolumeReasons;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -29,15 +31,40 @@ import java.util.stream.Stream;
  * and those left pending are as its rehearsed plan says.
  */
 public final class WholePlanHappens implements Invariant {
-    private record Start(NodeId node, boolean afterOldTaskEnded) {}
+    /** {@code afterCrash} means that the old task ended because its program always fails. */
+    private record Start(NodeId node, boolean afterOldTaskEnded, boolean afterCrash) {}
 
     private final ClusterState before;
     private final StackPlan plan;
     private final Map<String, Map<Slot, Start>> starts = new TreeMap<>();
+    private final List<TaskKey> boundToCrash;
+
+    /** Recorded as it happens, because the task history may drop a task before its slot is updated. */
+    private final Set<TaskKey> crashed = new HashSet<>();
 
     public WholePlanHappens(ClusterState before, StackPlan plan) {
         this.before = before;
         this.plan = plan;
+        boundToCrash = before.services()
+                .values()
+                .flatMap(service -> before.tasks().of(service.id()).values())
+                .filter(task ->
+                        task.phase() == Phase.RUNNING && Images.alwaysFails(Images.behavior(before.spec(task.spec()))))
+                .map(Task::key)
+                .toList();
+    }
+
+    @Override
+    public void afterStep(World world) {
+        for (TaskKey key : boundToCrash) {
+            if (world.state
+                    .tasks()
+                    .get(key)
+                    .filter(task -> task.phase() == Phase.FAILED)
+                    .isPresent()) {
+                crashed.add(key);
+            }
+        }
     }
 
     @Override
@@ -47,15 +74,18 @@ public final class WholePlanHappens implements Invariant {
         if (service.isEmpty() || task.isEmpty() || retriesFailingVersion(world.state, service.get(), task.get())) {
             return;
         }
-        boolean afterOld = before.tasks()
+        List<Task> ended = before.tasks()
                 .of(key.service())
                 .values()
                 .filter(old ->
                         old.slot().equals(task.get().slot()) && old.occupiesSlot() && old.phase() == Phase.RUNNING)
-                .anyMatch(old ->
-                        world.state.tasks().get(old.key()).filter(Task::alive).isEmpty());
+                .filter(old ->
+                        world.state.tasks().get(old.key()).filter(Task::alive).isEmpty())
+                .toList();
+        boolean afterOld = !ended.isEmpty();
+        boolean afterCrash = afterOld && ended.stream().allMatch(old -> crashed.contains(old.key()));
         starts.computeIfAbsent(service.get().name(), _ -> new TreeMap<>())
-                .putIfAbsent(task.get().slot(), new Start(node, afterOld));
+                .putIfAbsent(task.get().slot(), new Start(node, afterOld, afterCrash));
     }
 
     /** A version that keeps failing is restarted until the command replaces it, which no plan can foresee. */
@@ -122,8 +152,12 @@ public final class WholePlanHappens implements Invariant {
                 .map(Task::slot)
                 .distinct()
                 .count();
-        int stoppedFirst =
+        int endedFirst =
                 (int) started.values().stream().filter(Start::afterOldTaskEnded).count();
+        int crashedFirst =
+                (int) started.values().stream().filter(Start::afterCrash).count();
+        // A task that crashes before its successor starts does not show which order the rollout would have used.
+        int stoppedFirst = Math.clamp(planned.stoppedFirst(), endedFirst - crashedFirst, endedFirst);
         return new TaskChanges(
                 service, started.size() - replaced, replaced, removed, stoppedFirst, planned.lacksNodes());
     }

@@ -1,6 +1,7 @@
 package io.stackctl.simulation.operator;
 
 import io.stackctl.simulation.engine.Coverage;
+import io.stackctl.simulation.engine.Route;
 import io.stackctl.simulation.invariant.Violation;
 import io.stackctl.spec.ServiceSpec;
 import java.util.ArrayList;
@@ -8,6 +9,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 
 /** A release of one replica whose file sets no order, with one more setting in its old version, its new one or both. */
 public record DefaultOrderEdit(FieldEdit setting, Versions versions) {
@@ -43,29 +45,44 @@ public record DefaultOrderEdit(FieldEdit setting, Versions versions) {
         ServiceSpec next = FieldEdit.parse("container.image good:2")
                 .applyTo(versions == Versions.OLD ? SERVER : setting.applyTo(SERVER));
         var cluster = new EditedCluster(seed);
-        if (cluster.deploy(old, old)
-                .filter(first -> first.converged() && !new UnavoidableOutages(first).admitsFaultyVersion())
-                .isEmpty()) {
+        Optional<ObservedRollout> first = cluster.deploy(old, old)
+                .filter(rollout -> rollout.converged() && !new UnavoidableOutages(rollout).admitsFaultyVersion());
+        if (first.isEmpty()) {
             return;
         }
         var forward = SlotOverlap.watch(cluster);
         Optional<ObservedRollout> deploy = cluster.deploy(old, next).filter(ObservedRollout::converged);
         if (deploy.isPresent()) {
-            judge(deploy.get(), forward, coverage);
+            judge(deploy.get(), forward, Set.of(), coverage);
             var back = SlotOverlap.watch(cluster);
-            judge(cluster.rollBack(next, old).orElseThrow(), back, coverage);
+            Set<Route> neverServed =
+                    UnavoidableOutages.hasWrongTarget(old) ? first.get().unreachable() : Set.of();
+            judge(cluster.rollBack(next, old).orElseThrow(), back, neverServed, coverage);
         }
     }
 
-    private static void judge(ObservedRollout rollout, SlotOverlap overlap, Coverage coverage) {
+    /** {@code neverServed} has the routes that the resulting version did not serve even on its first deploy. */
+    private static void judge(ObservedRollout rollout, SlotOverlap overlap, Set<Route> neverServed, Coverage coverage) {
         var outages = new UnavoidableOutages(rollout);
         boolean startsFirst = outages.startsFirstByDefault();
         Violation.unless(overlap.seen() == startsFirst, "%s runs two versions together: %s", rollout, overlap.seen());
         rollout.interrupted()
-                .forEach((route, failure) -> Violation.unless(outages.include(route), "%s costs %s", rollout, failure));
-        if (AnnouncedDowntime.isComparable(rollout)) {
+                .forEach((route, failure) -> Violation.unless(
+                        outages.include(route) || neverServed.stream().anyMatch(other -> isSamePort(route, other)),
+                        "%s costs %s",
+                        rollout,
+                        failure));
+        if (neverServed.isEmpty() && AnnouncedDowntime.isComparable(rollout)) {
             AnnouncedDowntime.of(rollout).check();
         }
         coverage.count(startsFirst ? "started first" : "stopped first");
+    }
+
+    /** Clients see a port's number, address and protocol, but not its target. */
+    private static boolean isSamePort(Route one, Route other) {
+        return one instanceof Route.PublishedPort first
+                && other instanceof Route.PublishedPort second
+                && first.number() == second.number()
+                && first.declared().overlaps(second.declared());
     }
 }

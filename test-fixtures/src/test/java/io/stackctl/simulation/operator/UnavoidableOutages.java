@@ -116,7 +116,7 @@ record UnavoidableOutages(ObservedRollout rollout) {
                 || spec.container().access().runtime().isPresent();
     }
 
-    private static boolean hasWrongTarget(ServiceSpec spec) {
+    static boolean hasWrongTarget(ServiceSpec spec) {
         List<Integer> targets = spec.ports().stream().map(PortSpec::target).toList();
         return !Images.ports(Images.behavior(spec)).containsAll(targets);
     }
