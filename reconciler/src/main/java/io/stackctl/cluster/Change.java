@@ -75,7 +75,7 @@ public sealed interface Change {
 
     record RemoveFormerVirtualIps(ServiceId service) implements Change {}
 
-    record PutAnswer(RequestId request, RequestResult answered) implements Change {}
+    record PutRequestResult(RequestId request, RequestResult result) implements Change {}
 
     /** Removes the request results recorded up to and including a revision. */
     record RemoveRequestResults(Revision through) implements Change {}

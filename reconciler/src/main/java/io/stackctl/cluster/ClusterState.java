@@ -140,7 +140,7 @@ public record ClusterState(
             case Change.PutLogins(var credentials) ->
                 copy.logins(logins.with(credentials.service(), credentials)).build();
             case Change.RemoveLogins(var id) -> copy.logins(logins.without(id)).build();
-            case Change.PutAnswer(var request, var result) ->
+            case Change.PutRequestResult(var request, var result) ->
                 copy.requests(requests.with(List.of(request), result)).build();
             case Change.RemoveRequestResults(var through) ->
                 copy.requests(requests.after(through)).build();
@@ -197,7 +197,7 @@ public record ClusterState(
                         backupRepositories.values().map(Change.PutBackupRepository::new),
                         backupStatuses.values().map(Change.PutBackupStatus::new),
                         requests.keys()
-                                .map(key -> new Change.PutAnswer(
+                                .map(key -> new Change.PutRequestResult(
                                         key, requests.get(key).orElseThrow())))
                 .flatMap(part -> part);
     }

@@ -128,7 +128,7 @@ public final class ClusterEvents {
                     Change.RemoveBackupStatus _,
                     Change.PutFormerVirtualIps _,
                     Change.RemoveFormerVirtualIps _,
-                    Change.PutAnswer _,
+                    Change.PutRequestResult _,
                     Change.RemoveRequestResults _ -> {
                 // These changes are covered by other events or are of no interest to users.
             }

@@ -96,7 +96,7 @@ final class Edits {
                     Change.RemoveNode _,
                     Change.PutSecret _,
                     Change.PutConfig _,
-                    Change.PutAnswer _,
+                    Change.PutRequestResult _,
                     Change.PutQuarantine _,
                     Change.RemoveQuarantine _,
                     Change.PutImage _,

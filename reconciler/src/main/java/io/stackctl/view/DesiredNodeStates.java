@@ -187,7 +187,7 @@ public record DesiredNodeStates(
                         Change.PutConfig _,
                         Change.PutLogins _,
                         Change.RemoveLogins _,
-                        Change.PutAnswer _,
+                        Change.PutRequestResult _,
                         Change.PutQuarantine _,
                         Change.RemoveQuarantine _,
                         Change.PutVolume _,

@@ -69,7 +69,7 @@ public final class ChangeCodec {
             case Change.RemoveConfig(var id) -> message.setRemoveConfig(id.value());
             case Change.PutLogins(var logins) -> message.setPutLogins(ContentCodec.toMessage(logins));
             case Change.RemoveLogins(var service) -> message.setRemoveLogins(service.value());
-            case Change.PutAnswer(var request, var result) ->
+            case Change.PutRequestResult(var request, var result) ->
                 message.setPutRequestResult(PutRequestResultMessage.newBuilder()
                         .setRequest(request.value())
                         .setResult(requestResult(result)));
@@ -125,7 +125,7 @@ public final class ChangeCodec {
             case PUT_LOGINS -> new Change.PutLogins(ContentCodec.read(message.getPutLogins()));
             case REMOVE_LOGINS -> new Change.RemoveLogins(new ServiceId(message.getRemoveLogins()));
             case PUT_REQUEST_RESULT ->
-                new Change.PutAnswer(
+                new Change.PutRequestResult(
                         new RequestId(message.getPutRequestResult().getRequest()),
                         requestResult(message.getPutRequestResult().getResult()));
             case PUT_QUARANTINE -> new Change.PutQuarantine(QuarantineCodec.read(message.getPutQuarantine()));
