@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 /** Gives stackctl, swarm mode and Nomad the same work on one engine. They take turns, so that load on the host affects all. */
 final class EngineComparison {
     private static final List<String> PARTS = List.of("small", "large", "bridge", "idle");
+    private static final List<String> DEFAULT_PARTS = List.of("small", "large", "idle");
     private static final int ROUNDS = 3;
     private static final int COMMAND_RUNS = 5;
     private static final int FEW = 10;
@@ -35,7 +36,7 @@ final class EngineComparison {
         this.engine = engine;
     }
 
-    /** Returns the arguments other than the number of rounds. None means all parts. */
+    /** Returns the arguments other than the number of rounds. None means the default parts. */
     static List<String> parts(List<String> arguments) {
         return arguments.stream().filter(argument -> !isNumber(argument)).toList();
     }
@@ -62,7 +63,7 @@ final class EngineComparison {
             var stackctl = new StackctlOrchestrator(host);
             var comparison = new EngineComparison(table, engine, stackctl);
             var tools = List.of(stackctl, new SwarmOrchestrator(swarm, root.resolve("stack.yml")), nomad);
-            for (var part : parts.isEmpty() ? PARTS : parts) {
+            for (var part : parts.isEmpty() ? DEFAULT_PARTS : parts) {
                 int rounds = part.equals("bridge") || part.equals("idle") ? 1 : wantedRounds;
                 for (int round = 0; round < rounds; round++) {
                     comparison.round(part, tools);

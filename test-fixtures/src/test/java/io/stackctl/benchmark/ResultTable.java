@@ -19,7 +19,7 @@ record ResultTable(String commit, List<Cell> cells) {
             double median = (sorted.get((sorted.size() - 1) / 2) + sorted.get(sorted.size() / 2)) / 2;
             boolean whole = median >= 100 || (unit.isEmpty() && median == Math.rint(median));
             var format = whole ? "%,.0f %s" : median >= 1 ? "%.1f %s" : "%.2f %s";
-            return String.format(Locale.ROOT, format, median, unit).strip();
+            return String.format(Locale.ROOT, format, median, unit).strip().replace(" %", "%");
         }
     }
 

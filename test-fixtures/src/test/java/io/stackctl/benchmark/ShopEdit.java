@@ -10,21 +10,20 @@ import java.util.Map;
  */
 @SuppressWarnings("ImmutableEnumChecker") // Map.of is immutable.
 enum ShopEdit {
-    IMAGE("New image", Map.of("version", "2"), minimum(3, 2), minimum(3, 2)),
-    VARIABLE("Environment variable", Map.of("log-level", "debug"), minimum(3, 2), minimum(3, 2)),
-    SECRET("Rotated secret", Map.of("password", "2"), minimum(3, 2), minimum(3, 2)),
-    LIMIT("Memory limit", Map.of("memory", "300M"), minimum(3, 2), minimum(3, 2)),
-    HEALTH("Health check every 4 s", Map.of("interval", "4s"), minimum(3, 4), minimum(3, 2)),
-    STOP_FIRST(
-            "New image, stop-first", Map.of("version", "2", "order", "stop-first"), minimum(3, 1 + 2), minimum(3, 2)),
+    IMAGE("New image", Map.of("version", "2"), minimum(3, 0), minimum(3, 0)),
+    VARIABLE("Environment variable", Map.of("log-level", "debug"), minimum(3, 0), minimum(3, 0)),
+    SECRET("Rotated secret", Map.of("password", "2"), minimum(3, 0), minimum(3, 0)),
+    LIMIT("Memory limit", Map.of("memory", "300M"), minimum(3, 0), minimum(3, 0)),
+    HEALTH("Health check every 4 s", Map.of("interval", "4s"), minimum(3, 0), minimum(3, 0)),
+    STOP_FIRST("New image, stop-first", Map.of("version", "2", "order", "stop-first"), minimum(3, 1), minimum(3, 0)),
     SCALE_UP("Five replicas", Map.of("replicas", "5"), minimum(1, 2), 0),
     SCALE_DOWN("One replica", Map.of("replicas", "1"), 0, minimum(1, 2)),
     SHRINK(
             "New image, two replicas, both at once, stop-first",
             Map.of("version", "2", "replicas", "2", "parallelism", "2", "order", "stop-first"),
-            minimum(1, 1 + 2),
-            minimum(2, 2)),
-    CONSTRAINT("Constraint that excludes a node", Map.of("constraint", "node.hostname != host3"), minimum(1, 2), 0),
+            minimum(1, 1),
+            minimum(1, 2)),
+    CONSTRAINT("Constraint that excludes a node", Map.of("constraint", "node.hostname != host3"), minimum(1, 0), 0),
     LABEL("Service label", Map.of("team", "sales"), 0, 0),
     CONFIG("nginx config", Map.of("config", "2", "server", "listen 80; gzip on;"), minimum(2, 0), minimum(2, 0)),
     TARGET(
@@ -41,8 +40,8 @@ enum ShopEdit {
             minimum(2, 1)),
     CONFIG_TYPO("Typo in the nginx config", Map.of("config", "4", "server", "listen 80"), 0, 0),
     TARGET_TYPO("Mistyped container port", Map.of("target", "81"), 0, 0),
-    DATABASE("Database option (unavoidable outage)", Map.of("cache", "128mb"), minimum(1, 1 + 2), minimum(1, 1 + 2)),
-    NETWORK("Renamed network (unavoidable outage)", Map.of("front", "edge"), minimum(3, 2), minimum(3, 2));
+    DATABASE("Database option (unavoidable outage)", Map.of("cache", "128mb"), minimum(1, 1), minimum(1, 1)),
+    NETWORK("Renamed network (unavoidable outage)", Map.of("front", "edge"), minimum(3, 0), minimum(3, 0));
 
     private static final int MONITOR_SECONDS = 5;
 
@@ -71,7 +70,10 @@ enum ShopEdit {
         return this == CONFIG_TYPO || this == TARGET_TYPO;
     }
 
-    /** Each batch takes one health check interval, and with stop-first also the drain time of 1 s. */
+    /**
+     * A stop-first batch takes the drain time of 1 s. A replacement is checked as soon as it listens, so only an added
+     * replica waits for the health check's interval of 2 s.
+     */
     private static int minimum(int batches, int secondsPerBatch) {
         return batches * secondsPerBatch + MONITOR_SECONDS;
     }
