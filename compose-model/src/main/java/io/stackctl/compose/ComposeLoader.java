@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -29,6 +30,9 @@ public final class ComposeLoader {
 
     private Map<Source, Environment> environments = Map.of();
     private InputTrace trace = new InputTrace();
+
+    /** Includes the services of inactive profiles. */
+    private Set<String> declaredServices = Set.of();
 
     private ComposeLoader(Environment environment, Files files, ComposeDialect dialect) {
         this.environment = environment;
@@ -66,7 +70,7 @@ public final class ComposeLoader {
         Optional<ComposeFile> file =
                 loader.merge(names, true).map(tree -> Binder.bind(tree, loader::environmentAt, dialect));
         file.filter(_ -> loader.complete).ifPresent(found -> {
-            CrossCheck.check(found, files, loader.dialect, loader.diagnostics);
+            CrossCheck.check(found, loader.declaredServices, files, loader.dialect, loader.diagnostics);
             KeyEffects.report(found.tree(), loader.dialect, loader.diagnostics);
         });
         Diagnostics found = NoBreakSpaces.explain(loader.diagnostics.toDiagnostics());
@@ -117,6 +121,7 @@ public final class ComposeLoader {
         complete = composition.isComplete();
         environments = composition.environments();
         trace = composition.trace();
+        declaredServices = merged.map(file -> Profiles.byService(file).keySet()).orElse(Set.of());
         return merged.map(file -> Profiles.select(file, environment))
                 .map(file -> dialect == ComposeDialect.PROJECT
                         ? ProjectTranslator.apply(

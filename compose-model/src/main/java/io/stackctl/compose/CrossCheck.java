@@ -17,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -38,11 +39,17 @@ final class CrossCheck {
         this.diagnostics = diagnostics;
     }
 
-    static void check(ComposeFile file, Files files, ComposeDialect dialect, Diagnostics.Collector diagnostics) {
-        new CrossCheck(file, files, dialect, diagnostics).check();
+    /** {@code declaredServices} includes those of inactive profiles. */
+    static void check(
+            ComposeFile file,
+            Set<String> declaredServices,
+            Files files,
+            ComposeDialect dialect,
+            Diagnostics.Collector diagnostics) {
+        new CrossCheck(file, files, dialect, diagnostics).check(declaredServices);
     }
 
-    private void check() {
+    private void check(Set<String> declaredServices) {
         file.services().values().forEach(service -> {
             new ServiceCheck(file, service, dialect, diagnostics).check();
             new DeployCheck(service, dialect, diagnostics).check();
@@ -50,7 +57,7 @@ final class CrossCheck {
         });
         if (dialect != ComposeDialect.DOCKER_STACK) {
             file.networks().values().forEach(this::checkSubnets);
-            new DependencyCheck(file, diagnostics).check();
+            new DependencyCheck(file, declaredServices, diagnostics).check();
             BackupExtension.check(file, diagnostics);
             StandbyExtension.check(file, diagnostics);
         }

@@ -6,17 +6,24 @@ import io.stackctl.compose.model.Service;
 import io.stackctl.diagnostic.Code;
 import io.stackctl.diagnostic.Diagnostic;
 import io.stackctl.diagnostic.Diagnostics;
+import io.stackctl.spec.ServiceSpec.Dependencies.Condition;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Warns about dependencies that are ignored because they name an undefined service or form a cycle. These are not
- * errors, because Docker deploys such files.
+ * errors, because Docker deploys such files. A misspelled name with a condition is an error: Docker refuses conditions,
+ * and the service would start before its migration or database.
  */
 final class DependencyCheck {
     private final ComposeFile file;
+    private final Set<String> declaredServices;
     private final Diagnostics.Collector diagnostics;
 
-    DependencyCheck(ComposeFile file, Diagnostics.Collector diagnostics) {
+    /** {@code declaredServices} includes those of inactive profiles. */
+    DependencyCheck(ComposeFile file, Set<String> declaredServices, Diagnostics.Collector diagnostics) {
+        this.declaredServices = declaredServices;
         this.file = file;
         this.diagnostics = diagnostics;
     }
@@ -27,7 +34,7 @@ final class DependencyCheck {
             for (Dependency dependency : service.dependsOn()) {
                 String name = dependency.service().value();
                 if (!file.services().containsKey(name)) {
-                    warnUndefined(service, dependency);
+                    reportUndefined(service, dependency);
                 } else if (cycles.inSameCycle(service.name(), name)) {
                     warn(
                             dependency,
@@ -40,13 +47,23 @@ final class DependencyCheck {
         }
     }
 
-    private void warnUndefined(Service service, Dependency dependency) {
+    private void reportUndefined(Service service, Dependency dependency) {
         String name = dependency.service().value();
-        if (dependency.required()) {
-            warn(
-                    dependency,
-                    "service `" + service.name() + "` depends on `" + name + "`, which the file does not define",
-                    diagnostics.didYouMean(name, file.services().keySet()));
+        if (!dependency.required()) {
+            return;
+        }
+        String message = "service `" + service.name() + "` depends on `" + name + "`, which the file does not define";
+        var others = new TreeSet<>(file.services().keySet());
+        others.remove(service.name());
+        Optional<String> meant = diagnostics.didYouMean(name, others);
+        if (meant.isPresent()
+                && dependency.condition() != Condition.STARTED
+                && !declaredServices.contains(name.replace('.', '-'))) {
+            diagnostics.add(Diagnostic.at(dependency.service().span(), Code.UNDEFINED_REFERENCE, message)
+                    .withLabel(meant)
+                    .withHelp("if another file deploys that service, add `required: false`"));
+        } else {
+            warn(dependency, message, meant);
         }
     }
 

@@ -60,14 +60,19 @@ public final class EnvironmentFiles {
                 new Environment(reader.variables), reader.diagnostics.toDiagnostics(), List.copyOf(reader.paths));
     }
 
-    private void readDefault(List<String> composeFiles) {
+    /** Returns the absolute path of {@code .env}. */
+    static String defaultPath(List<String> composeFiles, Files files) {
         String directory = composeFiles.stream()
                 .findFirst()
                 .map(name -> name.split(",", -1)[0])
                 .filter(name -> !name.equals(Files.STANDARD_INPUT))
                 .map(name -> PathNames.parent(PathNames.resolve(files.workingDirectory(), name)))
                 .orElse(files.workingDirectory());
-        String path = PathNames.resolve(directory, DEFAULT_FILE_NAME);
+        return PathNames.resolve(directory, DEFAULT_FILE_NAME);
+    }
+
+    private void readDefault(List<String> composeFiles) {
+        String path = defaultPath(composeFiles, files);
         if (files.read(path) instanceof Files.Content.Found found) {
             Source source = add(DEFAULT_FILE_NAME, path, FIRST_ORDINAL, found);
             if (!variables.isEmpty()) {

@@ -42,12 +42,15 @@ final class KeyEffects {
             entry("mac_address", "the MAC address is derived from the IP address that the cluster assigns"),
             entry("models", LOCAL_ONLY),
             entry("oom_kill_disable", "use `oom_score_adj`"),
-            entry("post_start", "run the command in the image's entrypoint"),
-            entry("pre_stop", "run the command when the process receives `stop_signal`"),
             entry("provider", LOCAL_ONLY),
             entry("pull_refresh_after", "use `pull_policy: always`"),
             entry("storage_opt", "configure storage options in Docker Engine"),
             entry("use_api_socket", "mount /var/run/docker.sock as a volume"));
+
+    /** The hooks that only a project runs, each with its replacement in a plain stack. */
+    static final Map<String, String> HOOKS = Map.of(
+            "post_start", "run the command in the image's entrypoint",
+            "pre_stop", "run the command when the process receives `stop_signal`");
 
     /** Keys that Docker ignores and stackctl applies, each with the hint shown for an unsupported value. */
     static final Map<String, String> HONORED = Map.ofEntries(
@@ -119,7 +122,9 @@ final class KeyEffects {
             if (dialect != ComposeDialect.DOCKER_STACK && isRedundant(reader, key)) {
                 continue;
             }
-            if (IGNORED.containsKey(key)) {
+            if (HOOKS.containsKey(key)) {
+                refuseHook(reader, entry);
+            } else if (IGNORED.containsKey(key)) {
                 warn(entry, Code.IGNORED_KEY, IGNORED.getOrDefault(key, ""));
             } else if (DEPRECATED.containsKey(key)) {
                 warn(entry, Code.DEPRECATED_KEY, DEPRECATED.getOrDefault(key, ""));
@@ -141,6 +146,15 @@ final class KeyEffects {
                                     "`ports` has no effect with `network_mode`")
                             .withLabel(
                                     "with `host`, the process listens directly on the host's ports; with `none`, it has no network"));
+        }
+    }
+
+    private void refuseHook(ValueReader service, Yaml.Entry entry) {
+        String key = entry.key().name();
+        if (!service.items(key).isEmpty()) {
+            diagnostics.add(Diagnostic.at(
+                            entry.key().span(), Code.FORBIDDEN_KEY, "`" + key + "` would not run in a plain stack")
+                    .withLabel("deploy with `--project`, or " + HOOKS.getOrDefault(key, "")));
         }
     }
 
@@ -169,6 +183,14 @@ final class KeyEffects {
                             Code.FORBIDDEN_KEY,
                             "`" + key + "` cannot name another container in a plain stack")
                     .withLabel("deploy with `--project` and write `service:NAME`, or remove the key"));
+        } else if (key.equals("network_mode")
+                && Normalizers.textOrEmpty(entry.value()).equals("none")
+                && reader.has("networks")) {
+            diagnostics.add(Diagnostic.at(
+                            entry.key().span(),
+                            Code.CONFLICTING_KEYS,
+                            "`network_mode: none` cannot be used with `networks`")
+                    .withLabel("remove `networks` to isolate the service, or remove this key"));
         } else if (!AccessBinder.supports(reader, key)) {
             warn(entry, Code.IGNORED_KEY, HONORED.getOrDefault(key, ""));
         } else if (CHANGES_ISOLATION.contains(key)) {
@@ -210,11 +232,12 @@ final class KeyEffects {
 
     /**
      * Warns that {@code restart: no} has no effect: docker stack also restarts such tasks and reports the key as
-     * ignored.
+     * ignored. A scheduled job honors it.
      */
     private void checkRestart(ValueReader reader) {
         boolean never = reader.text("restart").filter("no"::equals).isPresent();
-        if (never && !reader.section("deploy").has("restart_policy")) {
+        boolean scheduled = dialect != ComposeDialect.DOCKER_STACK && reader.has(ScheduleExtension.KEY);
+        if (never && !scheduled && !reader.section("deploy").has("restart_policy")) {
             diagnostics.add(Diagnostic.at(
                             reader.valueSpan("restart"),
                             Code.IGNORED_KEY,

@@ -4,6 +4,7 @@ import io.stackctl.cluster.DeployInput.Kind;
 import io.stackctl.compose.Composition.NormalizedFile;
 import io.stackctl.compose.InputTrace.Use;
 import io.stackctl.plan.InputSettings;
+import io.stackctl.yaml.Span;
 import io.stackctl.yaml.Yaml;
 import io.stackctl.yaml.YamlPath;
 import java.util.ArrayList;
@@ -30,9 +31,13 @@ final class ServiceTrace {
 
     private record ObjectKey(String section, String name) {}
 
+    /** An item of {@code env_file}, with its absolute path. */
+    record EnvFileItem(String path, Span span) {}
+
     private final InputTrace files;
     private final Map<String, List<Use>> uses = new TreeMap<>();
     private final Set<String> declaredVariables = new HashSet<>();
+    private final Map<String, EnvFileItem> envFiles = new TreeMap<>();
     private final Set<ObjectKey> objects = new HashSet<>(Set.of(new ObjectKey("networks", "default")));
     private Optional<String> definingPath = Optional.empty();
     private List<Use> currentFile = List.of();
@@ -57,6 +62,11 @@ final class ServiceTrace {
         }
         objects.forEach(this::object);
         return uses;
+    }
+
+    /** After {@link #trace}, returns the variables whose value comes from an env file, each with that file. */
+    Map<String, EnvFileItem> envFiles() {
+        return envFiles;
     }
 
     private List<Use> asUse(InputTrace.Merged merged) {
@@ -122,6 +132,7 @@ final class ServiceTrace {
         }
         if (key.equals(ENVIRONMENT)) {
             declaredVariables.add(name);
+            envFiles.remove(name);
             found = concat(found, VariableUses.inherited(name, text, context));
         }
         String setting = InputSettings.ofEntry(key, name);
@@ -147,6 +158,7 @@ final class ServiceTrace {
         VariableUses.inEnvFile(found.bytes(), dotEnvSyntax, context).forEach((name, variables) -> {
             // A project reads its env files after merging, so an entry of any compose file takes precedence.
             if (!project || !declaredVariables.contains(name)) {
+                envFiles.put(name, new EnvFileItem(path, item.span()));
                 uses.put(InputSettings.ofEntry(ENVIRONMENT, name), concat(currentFile, concat(file, variables)));
             }
         });

@@ -66,6 +66,7 @@ final class RolloutConverter {
                 .orElseGet(() -> service.restart()
                         .map(Located::value)
                         .flatMap(LegacyRestart::parse)
+                        .filter(legacy -> !scheduled || legacy.condition().isPresent())
                         .map(RolloutConverter::restart)
                         .orElse(scheduled ? Defaults.SCHEDULED_RESTART : Defaults.RESTART));
     }

@@ -86,7 +86,8 @@ public enum Code {
     BIND_NOT_CREATED(Severity.NOTE),
     UNCLEAR_BIND(Severity.ERROR),
     INVALID_BIND(Severity.ERROR),
-    FILES_NOT_UPLOADED(Severity.WARNING);
+    FILES_NOT_UPLOADED(Severity.WARNING),
+    REPLACED_DOT_ENV(Severity.ERROR);
 
     private final Severity severity;
     private final String slug;

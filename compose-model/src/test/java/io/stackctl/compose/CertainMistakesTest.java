@@ -71,6 +71,39 @@ class CertainMistakesTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"post_start", "pre_stop"})
+    void aHookThatWouldNotRunIsRefused(String key) {
+        String file = web(key + ": [{command: flush}]");
+
+        assertRefused(load(file, ComposeDialect.STACKCTL), Code.FORBIDDEN_KEY, 4);
+        assertThat(load(file, ComposeDialect.PROJECT).errors()).isEmpty();
+    }
+
+    @Test
+    void anIsolatedServiceDoesNotJoinNetworks() {
+        String file = web("network_mode: none\n    networks: [default]");
+
+        assertRefused(load(file, ComposeDialect.STACKCTL), Code.CONFLICTING_KEYS, 4);
+        assertThat(load(file, ComposeDialect.DOCKER_STACK).errors()).isEmpty();
+    }
+
+    @Test
+    void aConditionOnAMisspelledServiceIsRefused() {
+        String others = "  migrate: {image: a}\n  migrate2: {image: a, profiles: [next]}\n";
+        String awaits = "depends_on: {%s: {condition: service_completed_successfully, required: %s}}";
+        for (ComposeDialect dialect : READINGS) {
+            assertRefused(load(web(awaits.formatted("migrat", true)) + others, dialect), Code.UNDEFINED_REFERENCE, 4);
+            for (String line : List.of(
+                    awaits.formatted("migrat", false),
+                    awaits.formatted("migrate2", true),
+                    awaits.formatted("elsewhere", true),
+                    "depends_on: [migrat]")) {
+                assertThat(load(web(line) + others, dialect).errors()).as(line).isEmpty();
+            }
+        }
+    }
+
+    @ParameterizedTest
     @ValueSource(
             strings = {
                 "ports: ['${SET}:8434:8080', '${UNSET:-127.0.0.1}:1:1', '${UNSET:-0.0.0.0}:2:2']",

@@ -272,4 +272,12 @@ class ComposeCompatibilityTest {
             assertThat(error.span().orElseThrow().line()).isEqualTo(4);
         });
     }
+
+    @Test
+    void aScheduledJobThatRefusesRestartsIsNotRestarted() {
+        var result = read(web("x-schedule: '@daily'\n    restart: 'no'\n    deploy: {mode: replicated-job}"));
+
+        assertThat(result.first().restart().condition()).isEqualTo(Restart.Condition.NONE);
+        assertThat(result.warnings()).isEmpty();
+    }
 }

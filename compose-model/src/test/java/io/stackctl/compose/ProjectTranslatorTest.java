@@ -265,7 +265,11 @@ class ProjectTranslatorTest {
                         new DeviceRequest("", DeviceRequest.ALL, List.of(), List.of("gpu"), new TreeMap<>()),
                         new DeviceRequest("cdi", 0, List.of("vendor.com/fpga=0"), List.of(), new TreeMap<>()));
 
-        var inStack = read(ComposeDialect.STACKCTL, yaml).service("web").container();
+        assertThat(read(ComposeDialect.STACKCTL, yaml).diagnostics().errors())
+                .map(Diagnostic::code)
+                .containsExactly(Code.FORBIDDEN_KEY, Code.FORBIDDEN_KEY);
+        String withoutHooks = yaml.substring(0, yaml.indexOf("    post_start"));
+        var inStack = read(ComposeDialect.STACKCTL, withoutHooks).service("web").container();
         assertThat(inStack.command().hooks()).isEqualTo(Hooks.NONE);
         assertThat(inStack.access().deviceRequests()).isEmpty();
     }

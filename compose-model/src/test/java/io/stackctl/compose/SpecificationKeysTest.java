@@ -61,8 +61,9 @@ class SpecificationKeysTest {
 
     @Test
     void keysThatHaveNoEffectAreReported() {
-        ComposeLoader.Loaded loaded =
-                load("    pull_policy: daily\n    gpus: all\n    post_start: []\n", ComposeDialect.STACKCTL);
+        ComposeLoader.Loaded loaded = load(
+                "    pull_policy: daily\n    gpus: all\n    attach: false\n    post_start: []\n",
+                ComposeDialect.STACKCTL);
 
         assertThat(loaded.diagnostics().warnings())
                 .extracting(Diagnostic::code)

@@ -48,7 +48,7 @@ class SupportDocumentTest {
         rows().forEach((attribute, effect) -> {
             String key = attribute.substring(attribute.indexOf('.') + 1);
             if (attribute.startsWith("service.")) {
-                String expected = ForbiddenKeys.REMEDIES.containsKey(key)
+                String expected = ForbiddenKeys.REMEDIES.containsKey(key) || KeyEffects.HOOKS.containsKey(key)
                         ? "rejected"
                         : KeyEffects.IGNORED.containsKey(key) || KeyEffects.DEPRECATED.containsKey(key)
                                 ? "ignored"

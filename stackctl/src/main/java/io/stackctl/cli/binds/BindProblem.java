@@ -32,6 +32,14 @@ final class BindProblem extends Exception {
                         : "use the long syntax with `x-bind: sync` to send it and keep what tasks write, `x-bind: upload` to only send it, or `x-bind: data` to start with an empty file");
     }
 
+    static BindProblem databaseFile(String source) {
+        return new BindProblem(
+                Code.UNCLEAR_BIND,
+                "`" + source
+                        + "` looks like an SQLite database, which loses commits in a crash unless the -wal and -journal files beside it are kept too",
+                "bind the directory that contains it; to keep only the file, use the long syntax with `x-bind: data` to start empty, or `x-bind: sync` to send it");
+    }
+
     Diagnostic at(Span span) {
         return Diagnostic.at(span, code, String.valueOf(getMessage())).withLabel(remedy);
     }

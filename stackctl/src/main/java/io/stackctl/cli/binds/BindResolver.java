@@ -168,11 +168,15 @@ final class BindResolver {
                 && services.getFirst().mode() instanceof Mode.Replicated(int replicas)
                 && replicas <= 1;
         boolean startsFirst = services.stream().anyMatch(spec -> spec.update().order() == Rollout.Order.START_FIRST);
-        boolean needsAnyNode = !hasOneTask || deployed.hasWritableCopies(names.config(source));
+        boolean needsAnyNode =
+                (!hasOneTask && !SingleFiles.isForWriting(source)) || deployed.hasWritableCopies(names.config(source));
         Optional<SingleFiles.Content> file = SingleFiles.ofNewPath(source, needsAnyNode, startsFirst);
         boolean lacksUpload = Files.notExists(source.path()) && deployed.isUploaded(names.config(source));
         if (file.isPresent() && lacksUpload && source.explicitBindMode().isEmpty()) {
             return classifier.upload(source); // Fails, instead of replacing the uploaded file with an empty one.
+        }
+        if (SingleFiles.losesJournal(source, services)) {
+            throw BindProblem.databaseFile(source.name());
         }
         return file.isPresent() ? classifier.fileVolume(source, file.get()) : classifier.classify(source);
     }
@@ -213,7 +217,8 @@ final class BindResolver {
                     && !source.hasExplicitBindMode("upload")) {
                 warnings.add("writes to " + source.name() + " are lost when a task is replaced");
             }
-            if (bind.isFileVolume() && PathHints.isNamedLikeDatabase(source.path())) {
+            // A new volume of this kind is refused, so this one is from an earlier deploy.
+            if (bind.isFileVolume() && SingleFiles.losesJournal(source, users.apply(source))) {
                 warnings.add(
                         "only " + source.name() + " is kept, not a -wal or -journal file beside it; to survive a crash,"
                                 + " an SQLite database needs a bind of its directory");

@@ -1,10 +1,14 @@
 package io.stackctl.cli.binds;
 
 import io.stackctl.cli.binds.BindSource.Origin;
+import io.stackctl.spec.MountSpec;
+import io.stackctl.spec.ServiceSpec;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Decides whether a bound file gets a volume of its own, which keeps what tasks write to it but ties them to one node. */
 final class SingleFiles {
@@ -20,7 +24,7 @@ final class SingleFiles {
     /**
      * Classifies a path without a volume. Returns empty if it is not a file or needs no volume.
      *
-     * @param needsAnyNode whether several tasks mount the path, or it already runs as an upload
+     * @param needsAnyNode whether several tasks seem only to read the path, or it already runs as an upload
      * @param startsFirst whether a service that mounts the path asks for {@code order: start-first}
      */
     static Optional<Content> ofNewPath(BindSource source, boolean needsAnyNode, boolean startsFirst)
@@ -42,6 +46,42 @@ final class SingleFiles {
         return needsAnyNode || (startsFirst && isConfiguration(source))
                 ? Optional.empty()
                 : Optional.of(Content.LOCAL_FILE);
+    }
+
+    /** Whether the file is evidently there for tasks to write: it is empty, or is mounted where programs keep data. */
+    static boolean isForWriting(BindSource source) {
+        return !isConfiguration(source)
+                && (source.path().toFile().length() == 0
+                        || writableTargets(source)
+                                .anyMatch(target -> PathHints.isDataTarget(
+                                        target.resolve("..").normalize())));
+    }
+
+    /**
+     * Whether the source may be an SQLite database whose journal would be in a container's own file system, which no
+     * restart keeps. {@code x-bind} states that the file alone is enough.
+     */
+    static boolean losesJournal(BindSource source, List<ServiceSpec> users) {
+        return source.origin() == Origin.PROJECT
+                && PathHints.isNamedLikeDatabase(source.path())
+                && isFile(source)
+                && isState(source.path())
+                && Stream.of("data", "sync", "upload", "node").noneMatch(source::hasExplicitBindMode)
+                && writableTargets(source)
+                        .anyMatch(target -> users.stream().noneMatch(user -> keepsDirectoryOf(target, user)));
+    }
+
+    private static boolean keepsDirectoryOf(Path file, ServiceSpec service) {
+        return service.container().mounts().stream()
+                .filter(mount -> !mount.readOnly() && !(mount instanceof MountSpec.Tmpfs))
+                .map(mount -> Path.of(mount.target()).normalize())
+                .anyMatch(directory -> file.startsWith(directory) && !file.equals(directory));
+    }
+
+    private static Stream<Path> writableTargets(BindSource source) {
+        return source.mounts().stream()
+                .filter(mount -> !mount.readOnly())
+                .map(mount -> Path.of(mount.target()).normalize());
     }
 
     /** Classifies a file that has a volume. {@code boundDirectly} is false if only a directory around it is bound. */

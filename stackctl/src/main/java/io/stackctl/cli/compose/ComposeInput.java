@@ -10,6 +10,7 @@ import io.stackctl.compose.Environment;
 import io.stackctl.compose.EnvironmentFiles;
 import io.stackctl.compose.InputTrace;
 import io.stackctl.compose.ProjectFiles;
+import io.stackctl.compose.ReplacedDotEnv;
 import io.stackctl.compose.model.ComposeFile;
 import io.stackctl.compose.model.Located;
 import io.stackctl.convert.StackConverter;
@@ -53,6 +54,7 @@ final class ComposeInput {
 
     private final Diagnostics environmentDiagnostics;
     private final List<String> envFilePaths;
+    private final boolean namesEnvFiles;
     private final boolean foundOverride;
     private final LocalFiles files;
     private final ComposeDialect dialect;
@@ -72,6 +74,7 @@ final class ComposeInput {
         this.files = option.contents(context);
         var shell = withProfiles(context, option, dialect);
         var envFiles = envFiles(context, option, dialect);
+        this.namesEnvFiles = !envFiles.isEmpty();
         boolean project = dialect == ComposeDialect.PROJECT;
         EnvironmentFiles.Read envResult;
         if (project) {
@@ -104,11 +107,14 @@ final class ComposeInput {
         var variables = new TreeMap<>(base.variables());
         var name = stack.or(() -> base.get(PROJECT_NAME_VARIABLE).filter(value -> !value.isEmpty()))
                 .or(() -> declaredProjectName(base))
-                .orElseGet(() -> String.valueOf(directory().getFileName())
-                        .toLowerCase(Locale.ROOT)
-                        .replaceAll("[^a-z0-9_-]", ""));
+                .orElseGet(() -> nameOfDirectory(String.valueOf(directory().getFileName())));
         variables.put(PROJECT_NAME_VARIABLE, new Environment.Variable(name, "the project"));
         return new Environment(variables);
+    }
+
+    /** Returns the name that a project takes from its directory's. */
+    static String nameOfDirectory(String fileName) {
+        return fileName.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9_-]", "");
     }
 
     /** Returns the name that Compose would give the project; empty if there are no compose files. */
@@ -235,7 +241,7 @@ final class ComposeInput {
     /** Returns all diagnostics for deploying the files as the given stack, or else as the stack that the files name. */
     Diagnostics check(Optional<String> stack) throws CommandException {
         var loaded = ComposeLoader.load(fileNames(), environment, files, dialect);
-        var diagnostics = environmentDiagnostics.and(loaded.diagnostics());
+        var diagnostics = diagnosticsOf(loaded);
         return loaded.file()
                 .map(file -> check(stack.orElseGet(() -> declaredName(file)), file))
                 .map(diagnostics::and)
@@ -309,7 +315,14 @@ final class ComposeInput {
     ComposeFile forDeploy() throws CommandException {
         var loaded = ComposeLoader.load(fileNames(), environment, files, dialect);
         trace = Optional.of(loaded.inputs());
-        return requireValid(loaded.file(), environmentDiagnostics.and(loaded.diagnostics()));
+        return requireValid(loaded.file(), diagnosticsOf(loaded));
+    }
+
+    private Diagnostics diagnosticsOf(ComposeLoader.Loaded loaded) {
+        var found = environmentDiagnostics.and(loaded.diagnostics());
+        return namesEnvFiles && dialect != ComposeDialect.DOCKER_STACK
+                ? found.and(ReplacedDotEnv.check(loaded, fileNames, environment, files))
+                : found;
     }
 
     /** After {@link #forDeploy}, returns what it read. */

@@ -66,6 +66,9 @@ public final class StackInput {
 
     private boolean startsAll;
 
+    /** Whether the command takes its stack's name from the project. */
+    private boolean usesProjectName;
+
     @Option(
             names = {"-V", "--renew-anon-volumes"},
             description = "Give services new anonymous volumes instead of keeping their data")
@@ -102,6 +105,7 @@ public final class StackInput {
         files.applyTo(input.compose);
         input.project.set(true);
         input.selection.set(services, withDependencies);
+        input.usesProjectName = true;
         return input;
     }
 
@@ -121,6 +125,7 @@ public final class StackInput {
 
     /** Returns the project's name with {@code --project}, or if no files are named and the project here is deployed as one. */
     public Optional<String> projectName(CommandContext context) throws CommandException {
+        usesProjectName = true;
         if (isProject()) {
             return new ComposeInput(context, compose, ComposeDialect.PROJECT).projectName();
         }
@@ -237,6 +242,13 @@ public final class StackInput {
                 .normalize();
         if (isProject()) {
             wholeStack = ProjectOrigin.label(withProjectBehavior(wholeStack), file, directory);
+            if (usesProjectName
+                    && file.name().isEmpty()
+                    && files.chosenProjectName().isEmpty()
+                    && files.isProjectNamed(stack)) {
+                new RenamedProject(wholeStack, defined, directory)
+                        .refuse(connection.client(), context.isPersonPresent());
+            }
         }
 
         var selected = selection.apply(wholeStack);

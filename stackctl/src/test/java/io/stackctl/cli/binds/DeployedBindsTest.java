@@ -26,6 +26,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Sequences of deploys, in which the storage of a bind must not depend on what the client has at its path. */
 class DeployedBindsTest {
+    private static final String DATABASE_FILE = "{type: bind, source: ./app.db, target: /app.db, x-bind: data}";
+
     @TempDir
     private Path root;
 
@@ -99,7 +101,7 @@ class DeployedBindsTest {
 
     @Test
     void aStateFileKeepsItsVolumeAndLocalContentIsNeverSent() throws IOException {
-        assertThat(deploy("./app.db:/app.db")).singleElement().asString().endsWith("/app.db");
+        assertThat(deploy(DATABASE_FILE)).singleElement().asString().endsWith("/app.db");
         var first = last.stack();
 
         project.write("app.db", "SQLite format 3 with test data");
@@ -108,12 +110,12 @@ class DeployedBindsTest {
         services = List.of();
         volumes.replaceAll((_, _) -> Map.of());
         assertThat(resolve("./app.db:/app.db").stack()).isEqualTo(first);
-        assertThat(last.listing()).anyMatch(line -> line.contains("-wal"));
+        assertThat(resolve("./app.db:/app.db").listing()).anyMatch(line -> line.contains("-wal"));
     }
 
     @Test
     void aLocalDatabaseOfAnyFormatNeverReplacesTheVolumesButAZoneFileDoes() throws IOException {
-        deploy("./app.db:/app.db");
+        deploy(DATABASE_FILE);
         var first = last.stack();
 
         project.write("app.db", "\0\0\0\0 pages of a key-value store");
@@ -316,5 +318,43 @@ class DeployedBindsTest {
         services = List.of();
         deploy(mounts);
         assertThat(last.stack()).isEqualTo(first.stack());
+    }
+
+    @Test
+    void aNewDatabaseFileNeedsAPlaceForItsJournal() throws IOException {
+        project.write("empty.sqlite", "");
+        project.write("full.db", "SQLite format 3 with test data");
+        for (String mount : List.of("./missing.db:/a.db", "./empty.sqlite:/a.db", "./full.db:/a.db")) {
+            assertThat(resolve(mount).diagnostics().errors()).singleElement().satisfies(error -> {
+                assertThat(error.code()).isEqualTo(Code.UNCLEAR_BIND);
+                assertThat(error.message()).contains("-wal");
+            });
+        }
+
+        for (String mounts : List.of("./full.db:/a.db:ro", "./data:/data, ./missing.db:/data/a.db", DATABASE_FILE)) {
+            assertThat(resolve(mounts).diagnostics().errors()).isEmpty();
+            assertThat(resolve(mounts).listing()).noneMatch(line -> line.contains("-wal"));
+        }
+    }
+
+    @Test
+    void severalTasksShareAFileThatIsEmptyOrMountedAmongData() throws IOException {
+        project.write("results.csv", "");
+        project.write("users.json", "{}");
+        for (String mount : List.of("./results.csv:/app/results.csv", "./users.json:/app/data/users.json")) {
+            assertThat(deploy(mount, mount)).hasSize(2);
+        }
+    }
+
+    @Test
+    void configurationAndDeployedUploadsOfSeveralTasksStayUploads() throws IOException {
+        project.write("app.env", "");
+        project.write("settings.json", "{}");
+        for (String mount : List.of(
+                "./app.env:/data/app.env",
+                "./settings.json:/app/settings.json",
+                "./settings.json:/data/settings.json")) {
+            assertThat(deploy(mount, mount)).isEmpty();
+        }
     }
 }
