@@ -22,8 +22,11 @@ final class Hazards {
         boolean goesBack = PreviousCommit.isDeployedBy(draft);
         if (!goesBack || !PreviousCommit.undoesFailure(draft)) {
             hazards.addAll(DetachHazards.of(draft));
+            hazards.addAll(DiscardHazards.of(draft));
         }
-        hazards.addAll(SplitHazards.of(draft, after));
+        List<Hazard> splits = SplitHazards.of(draft, after);
+        hazards.addAll(splits);
+        hazards.addAll(SeparatedServices.hazards(draft, after, splits));
         hazards.addAll(OverlapHazards.of(draft));
         hazards.addAll(PlainTextHazards.ofNewNetworks(draft.state(), draft.changes, after));
         hazards.addAll(FirewallHazards.of(draft));

@@ -30,7 +30,8 @@ final class VolumeSharing {
         var users = users(draft, after);
         for (String name : names) {
             SortedSet<NodeId> nodes = nodes(placed, name);
-            var services = users.getOrDefault(name, new TreeSet<>());
+            var services = new TreeSet<String>();
+            users.getOrDefault(name, List.of()).forEach(spec -> services.add(spec.name()));
             if (nodes.size() > 1 && services.size() > 1) {
                 var hostnames = new TreeSet<String>();
                 nodes.forEach(node -> hostnames.add(VolumeReasons.name(after, node)));
@@ -44,18 +45,27 @@ final class VolumeSharing {
     }
 
     /** The services of the stack by the volumes that they mount, whether or not the plan includes them. */
-    private static SortedMap<String, SortedSet<String>> users(PlanDraft draft, ClusterState after) {
-        var users = new TreeMap<String, SortedSet<String>>();
-        String stack = draft.stackName();
-        Stream<ServiceSpec> siblings = Owners.services(after)
-                .filter(service -> service.stack().isPresent() && !service.preDeploy())
-                .filter(service -> Owners.name(after, service.stack()).equals(Optional.of(stack)))
-                .flatMap(service -> after.specs().get(service.spec()).stream());
-        Stream.concat(draft.planned.stream().map(PlannedService::spec), siblings)
-                .forEach(spec -> localMounts(spec)
-                        .forEach(mount -> users.computeIfAbsent(mount.name(), _ -> new TreeSet<>())
-                                .add(spec.name())));
+    static SortedMap<String, List<ServiceSpec>> users(PlanDraft draft, ClusterState after) {
+        var users = new TreeMap<String, List<ServiceSpec>>();
+        for (ServiceSpec spec : servicesOfStack(draft, after)) {
+            localMounts(spec)
+                    .forEach(mount -> users.computeIfAbsent(mount.name(), _ -> new ArrayList<>())
+                            .add(spec));
+        }
         return users;
+    }
+
+    /** The planned services, followed by the stack's other services. */
+    private static List<ServiceSpec> servicesOfStack(PlanDraft draft, ClusterState after) {
+        var planned = new TreeSet<String>();
+        draft.planned.forEach(service -> planned.add(service.spec().name()));
+        Stream<ServiceSpec> siblings = Owners.services(after)
+                .filter(service ->
+                        service.stack().isPresent() && !service.preDeploy() && !planned.contains(service.name()))
+                .filter(service -> Owners.name(after, service.stack()).equals(Optional.of(draft.stackName())))
+                .flatMap(service -> after.specs().get(service.spec()).stream());
+        return Stream.concat(draft.planned.stream().map(PlannedService::spec), siblings)
+                .toList();
     }
 
     private static Stream<VolumeMount> localMounts(ServiceSpec spec) {

@@ -271,7 +271,11 @@ final class Placer implements Stage {
                         draft,
                         loads,
                         candidate,
-                        draft.volumes().onlyNode(draft.state(), draft.spec(task), task.slot()))) {
+                        draft.volumes()
+                                .onlyNode(draft.state(), draft.spec(task), task.slot())
+                                .or(() -> home.filter(
+                                                found -> found.reasonToStay().isPresent())
+                                        .map(VolumeScheduler.Home::node)))) {
                     markPending(
                             draft,
                             candidate.service(),

@@ -7,6 +7,7 @@ import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
+import io.stackctl.cluster.WrittenDirectories;
 import io.stackctl.cluster.reason.Advice;
 import io.stackctl.schedule.Constraints;
 import io.stackctl.schedule.SlotTasks;
@@ -17,7 +18,6 @@ import io.stackctl.spec.SlotVolumeNames;
 import io.stackctl.volume.VolumeScheduler.Home;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Finds the node on which a replica of a plain stack has left files that tie no volume record to it. Valid for one tick. */
 final class SlotHomes {
@@ -69,7 +69,7 @@ final class SlotHomes {
                 .findFirst()
                 .orElse(earlier.getFirst());
         NodeId node = last.node().orElseThrow();
-        Optional<Advice> reason = unnamedVolume(spec, last).or(() -> drainedDirectory(spec, last));
+        Optional<Advice> reason = unnamedVolume(spec, last).or(() -> hostDirectory(spec, last));
         // The node may not have reported a recent write yet, so even a volume that seems empty counts here.
         boolean preferred = (!last.status().anonymousVolumes().isEmpty()
                         || !last.status().writtenStorage().isEmpty())
@@ -94,26 +94,29 @@ final class SlotHomes {
                         leaveBehind()));
     }
 
-    private Optional<Advice> drainedDirectory(ServiceSpec spec, Task last) {
-        boolean drained = !draft.isLost(last.node())
-                && node(last)
-                        .filter(node -> node.availability() == Node.Availability.DRAIN
-                                && Constraints.match(spec.placement().constraints(), node))
-                        .isPresent();
-        if (!drained) {
-            return Optional.empty();
+    /** Removing the node, or excluding it with a constraint, gives the directory up. */
+    private Optional<Advice> hostDirectory(ServiceSpec spec, Task last) {
+        Optional<Node> home = node(last)
+                .filter(node -> draft.state().settings().waitsForVolumes()
+                        && Constraints.match(spec.placement().constraints(), node));
+        return home.flatMap(node ->
+                WrittenDirectories.of(spec, last).stream().findFirst().map(directory -> waitFor(directory, node)));
+    }
+
+    private static Advice waitFor(String directory, Node node) {
+        String place = "its data is in the directory " + directory + " on "
+                + node.description().hostname();
+        if (node.status().state() != Node.State.READY) {
+            return Advice.of(place + ", which is down", "bring the node back, or, " + leaveBehind());
         }
-        return spec.container().mounts().stream()
-                .flatMap(mount -> mount instanceof MountSpec.Bind bind && !bind.readOnly()
-                        ? Optional.ofNullable(
-                                last.status().writtenStorage().get(AnonymousVolumes.normalizePath(bind.target())))
-                                .filter(AnonymousVolumes.normalizePath(bind.source())::equals)
-                                .stream()
-                        : Stream.<String>empty())
-                .findFirst()
-                .map(directory -> Advice.of(
-                        "its data is in the directory " + directory + " on " + hostname(last) + ", which is drained",
-                        "copy it to another node and constrain the service to that node, or, " + leaveBehind()));
+        String obstacle = switch (node.availability()) {
+            case DRAIN -> "is drained";
+            case PAUSE -> "is paused";
+            case ACTIVE -> "cannot take the task now";
+        };
+        return Advice.of(
+                place + ", which " + obstacle,
+                "copy it to another node and constrain the service to that node, or, " + leaveBehind());
     }
 
     private static String leaveBehind() {

@@ -7,6 +7,7 @@ import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
+import io.stackctl.cluster.WrittenDirectories;
 import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.DataDirectory;
 import io.stackctl.spec.Mode;
@@ -69,8 +70,19 @@ public final class Rebalance {
         }
         return localVolume(spec)
                 .map(name -> "its volume " + name + " is local to the node and would not move")
+                .or(() -> writtenDirectory(state, service)
+                        .map(path -> "its directory " + path + " is local to the node and would not move"))
                 .or(() -> Optional.of("it shares its node with " + String.join(", ", Colocation.peers(spec)))
                         .filter(_ -> Colocation.hasPeers(spec)));
+    }
+
+    private static Optional<String> writtenDirectory(ClusterState state, Service service) {
+        return state.tasks()
+                .of(service.id())
+                .values()
+                .filter(Task::occupiesSlot)
+                .flatMap(task -> WrittenDirectories.of(state.spec(service), task).stream())
+                .findFirst();
     }
 
     private static Optional<String> localVolume(ServiceSpec spec) {

@@ -82,6 +82,14 @@ public final class AnonymousVolumes {
                 && RunOnce.source(spec).isEmpty();
     }
 
+    /** Whether this is a long-running service outside any stack, whose anonymous volumes are deleted with each task. */
+    public static boolean isStandalone(ServiceSpec spec) {
+        return !spec.labels().containsKey(Namespace.LABEL)
+                && generation(spec) == 0
+                && !spec.mode().job()
+                && RunOnce.source(spec).isEmpty();
+    }
+
     /** Whether the nodes decide, by the image and the path, which of the service's anonymous volumes hold data. */
     public static boolean keepsWrittenData(ServiceSpec spec) {
         return isInPlainStack(spec) && !isDisposable(spec);

@@ -80,6 +80,25 @@ class NewVolumePlacementTest {
         assertThat(deploys.deploy(joined).isEmpty()).isFalse();
     }
 
+    @Test
+    void replacingCopiesOnSeveralNodesIsAHazardOnce() {
+        runWithCopy();
+        assertThat(deploys.accepted(synced(), Deploys.PLAIN).hazards()).isEmpty();
+        var two = new Mode.Replicated(2);
+        deploys.deploy(withArchive(service("web").withMode(two), ArchiveConfigs.WRITABLE));
+        deploys.settle();
+        ServiceSpec web = service("web", CONF).withMode(two);
+
+        assertThat(HazardText.tokens(
+                        deploys.deploy(withArchive(web, ArchiveConfigs.SYNCED)).hazards()))
+                .contains("detach:demo_web:/conf");
+
+        ServiceSpec retry = web.withContainer(web.container().withImage("web:2"));
+        assertThat(HazardText.tokens(deploys.deploy(withArchive(retry, ArchiveConfigs.SYNCED))
+                        .hazards()))
+                .doesNotContain("detach:demo_web:/conf");
+    }
+
     private void locate(String name, String node) {
         var id = new NodeId(node);
         deploys.change(new Change.PutVolume(LocalVolume.named(name)

@@ -6,11 +6,14 @@ import io.stackctl.cluster.Change;
 import io.stackctl.cluster.Feature;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Status;
 import io.stackctl.cluster.Task;
 import io.stackctl.reconcile.Observed;
 import io.stackctl.reconcile.Reconciler;
+import io.stackctl.schedule.Rebalance;
 import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Mode;
@@ -20,6 +23,8 @@ import io.stackctl.spec.Rollout;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.StackSpec;
 import io.stackctl.volume.VolumeMount;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +44,7 @@ class PlainStackDataTest {
 
     private final Deploys deploys = new Deploys("node-a", "node-b");
     private int ids;
+    private Instant now = Deploys.NOW;
 
     @BeforeEach
     void useCurrentFormat() {
@@ -167,6 +173,131 @@ class PlainStackDataTest {
         assertThat(nodeAfterDrain()).contains(new NodeId("node-b"));
     }
 
+    @Test
+    void aReplicaWaitsForTheNodeOfItsHostDirectory() {
+        run(bound(db(1)), "/srv/db", true);
+
+        assertThat(nodeAfterOutage()).isEmpty();
+        assertThat(newest().volumeWait().orElseThrow()).contains("/srv/db on node-a, which is down");
+
+        deploys.change(new Change.RemoveNode(HOME));
+        tick();
+        assertThat(newest().node()).contains(new NodeId("node-b"));
+    }
+
+    /** A node reports neither an empty directory nor one on a shared file system. */
+    @Test
+    void aReplicaFailsOverFromADirectoryThatItsNodeDoesNotReport() {
+        run(bound(db(1)), "/srv/db", false);
+
+        assertThat(nodeAfterOutage()).contains(new NodeId("node-b"));
+    }
+
+    @Test
+    void volumeFailoverAlsoLeavesAHostDirectory() {
+        deploys.change(new Change.PutSettings(deploys.state().settings().waitingForVolumes(false)));
+        run(bound(db(1)), "/srv/db", true);
+
+        assertThat(nodeAfterOutage()).contains(new NodeId("node-b"));
+    }
+
+    @Test
+    void theHistoryLimitSparesTheTaskThatShowsWhereTheDirectoryIs() {
+        run(bound(db(1)), "/srv/db", true);
+        for (int attempt = 0; attempt <= deploys.state().settings().taskHistory() + 1; attempt++) {
+            Task task = newest();
+            Phase end = attempt == 0 ? Phase.FAILED : Phase.REJECTED;
+            deploys.change(new Change.PutTask(task.reporting(task.status().moved(end, now, "ended"))));
+            tick();
+            now = now.plus(Duration.ofHours(1));
+            tick();
+            assertThat(newest().id()).isNotEqualTo(task.id());
+            assertThat(newest().node()).contains(HOME);
+        }
+        assertThat(tasks().getFirst().status().writtenStorage()).isNotEmpty();
+    }
+
+    @Test
+    void aStartFirstReleaseStopsFirstIfOnlyThatMakesRoomBesideTheDirectory() {
+        run(startingFirst(Specs.atMost(bound(db(1)), 1)), "/srv/db", true);
+        Task old = newest();
+
+        deploys.deploy(stack(startingFirst(Specs.atMost(bound(db(2)), 1))));
+        tick();
+
+        assertThat(newest().after()).contains(old.id());
+        assertThat(newest().node()).contains(HOME);
+    }
+
+    @Test
+    void aRebalanceLeavesAReplicaWithItsHostDirectory() {
+        run(bound(db(1)), "/srv/db", true);
+
+        assertThat(Rebalance.staysBecause(deploys.state(), service()))
+                .hasValueSatisfying(reason -> assertThat(reason).contains("/srv/db"));
+    }
+
+    @Test
+    void aRestoreStopsAServiceWhoseHostDirectoryIsLost() {
+        run(bound(db(1)), "/srv/db", false);
+        assertThat(LostDirectories.of(deploys.state(), (_, _) -> true, now).changes())
+                .isEmpty();
+        report(newest(), "/srv/db", true);
+        assertThat(LostDirectories.of(deploys.state(), (_, _) -> false, now).changes())
+                .isEmpty();
+
+        var lost = LostDirectories.of(deploys.state(), (node, _) -> node.equals(HOME), now);
+        // The recovery of the volumes may have removed the task already.
+        deploys.change(new Change.RemoveTask(newest().key()));
+        lost.changes().forEach(deploys::change);
+
+        assertThat(service().stopped()).isTrue();
+        assertThat(lost.paths()).containsExactly("/srv/db");
+        assertThat(lost.warnings()).singleElement().asString().contains("/srv/db", "stackctl start demo_db");
+    }
+
+    @Test
+    void deletingTheDataOfAStandaloneServiceIsAHazard() {
+        ServiceSpec db = db(1).withLabels(Immutable.emptyMap());
+        ServiceSpec next = db(2).withLabels(Immutable.emptyMap());
+        run(db(1), ENGINE_NAME, false);
+        deploys.change(new Change.PutSpec(service().spec(), db));
+        assertThat(tokensOfUpdate(next)).isEmpty();
+
+        report(newest(), ENGINE_NAME, true);
+
+        assertThat(tokensOfUpdate(next)).containsExactly("detach:demo_db:/data");
+        assertThat(tokensOfUpdate(db.withMode(new Mode.Replicated(0)))).containsExactly("detach:demo_db:/data");
+        assertThat(tokensOfUpdate(db.withMode(new Mode.Replicated(2)))).isEmpty();
+        assertThat(tokensOfUpdate(disposable(next))).isEmpty();
+    }
+
+    private List<String> tokensOfUpdate(ServiceSpec wanted) {
+        var draft = PlanDraft.ofService(deploys.state(), wanted, Optional.empty(), Deploys.PLAIN, deploys.context());
+        draft.planned.add(new PlannedService(Optional.of(service()), Optional.of(spec()), service(), wanted));
+        return HazardText.tokens(Hazards.of(draft, deploys.state()));
+    }
+
+    private Service service() {
+        return deploys.state().services().iterator().next();
+    }
+
+    private static ServiceSpec bound(ServiceSpec spec) {
+        return Specs.mounts(spec, new MountSpec.Bind("/srv/db", "/data", false, Optional.empty(), false));
+    }
+
+    /** The node of the replacement; empty if it waits. */
+    private Optional<NodeId> nodeAfterOutage() {
+        Task old = newest();
+        Node home = deploys.state().nodes().get(HOME).orElseThrow();
+        deploys.change(new Change.PutNode(home.with(new Node.NodeStatus(Node.State.DOWN, "", "10.0.0.1"), now)));
+        tick();
+        now = now.plus(Duration.ofHours(1));
+        tick();
+        assertThat(newest().id()).isNotEqualTo(old.id());
+        return newest().node();
+    }
+
     private static ServiceSpec db(int release) {
         var spec = Specs.service("demo_db")
                 .withMode(new Mode.Replicated(1))
@@ -217,7 +348,7 @@ class PlainStackDataTest {
 
     private void tick() {
         for (int round = 0; round < 3; round++) {
-            var observed = new Observed(Deploys.NOW, Deploys.NOW, Immutable.emptyMap());
+            var observed = new Observed(now, Deploys.NOW, Immutable.emptyMap());
             deploys.apply(Reconciler.tick(deploys.state(), observed, () -> "tick" + ++ids)
                     .changes());
         }

@@ -474,6 +474,19 @@ class BackupCommandsTest {
     }
 
     @Test
+    void aRestoreFailsIfItHasStoppedAServiceForItsHostDirectory() {
+        cluster.services.add(Samples.service("db")
+                .mounts(new MountSpec.Bind("/srv/db/", "/data", false, Optional.empty(), false))
+                .stopped()
+                .build());
+        assertThat(run(0, RESTORE).err()).contains("The restore is complete");
+
+        cluster.disaster.missingVolumes = List.of("/srv/db");
+
+        assertThat(run(4, RESTORE).err()).contains("cannot start: demo_db");
+    }
+
+    @Test
     void restoresThatWaitForOneCauseShareALine() {
         for (int copy = 0; copy < 24; copy++) {
             backups.overview.addRestoresBuilder().setVolume("demo_" + copy).setError("too few nodes");

@@ -54,7 +54,7 @@ public final class ClusterRestore {
      * A restored cluster.
      *
      * @param sources describes the backup of each volume copy that the cluster will restore
-     * @param missingVolumes the volumes that services need, and that only an operator can bring back
+     * @param missingVolumes the volumes and host directories that services need, and that only an operator can bring back
      */
     public record RestoreResult(
             NodeIdentity identity,
@@ -114,13 +114,15 @@ public final class ClusterRestore {
             var identity = new NodeIdentity(label.cluster(), self.id(), self.incarnation(), listenAddress, address);
             var warnings = new ArrayList<>(cluster.standbyWarnings());
             recovery.ifPresent(found -> warnings.addAll(found.warnings()));
+            var missing = new ArrayList<>(AbsentVolumes.withoutBackup(cluster.state()));
+            recovery.ifPresent(found -> missing.addAll(found.lostDirectories()));
             return new RestoreResult(
                     identity,
                     label,
                     cluster,
                     warnings,
                     recovery.map(RepositoryRecovery::sources).orElse(List.of()),
-                    AbsentVolumes.withoutBackup(cluster.state()));
+                    missing);
         } catch (RestoredState.NotInBackup | DecodeException unknown) {
             throw ClusterInit.invalid(String.valueOf(unknown.getMessage()));
         }

@@ -11,10 +11,12 @@ import io.stackctl.node.control.request.RestoredState;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.member.ClusterRestore.RestoreResult;
 import io.stackctl.node.volume.manager.VolumeListing;
+import io.stackctl.plan.LostDirectories;
 import io.stackctl.storage.VolumeRemedies;
 import io.stackctl.volume.VolumeReasons;
 import io.stackctl.volume.VolumeUsers;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -46,6 +48,7 @@ final class HostVolumes {
         for (VolumeCopy copy : AbsentVolumes.mountedCopies(saved)) {
             host.check(copy);
         }
+        host.checkUnsavedDirectories();
         // The volumes of a removed stack are needed again when it is deployed.
         for (LocalVolume volume : saved.volumes()) {
             if (volume.isOn(restored.identity().node())
@@ -55,6 +58,18 @@ final class HostVolumes {
         }
         return new RestoreResult(
                 restored.identity(), restored.label(), host.cluster, host.warnings, List.of(), host.missing);
+    }
+
+    private void checkUnsavedDirectories() {
+        var lost = LostDirectories.of(
+                saved,
+                (node, path) -> node.equals(cluster.self().id())
+                        ? !hasFiles(path)
+                        : !cluster.state().nodes().contains(node),
+                Instant.now());
+        cluster = cluster.with(lost.changes());
+        missing.addAll(lost.paths());
+        warnings.addAll(lost.warnings());
     }
 
     private void check(VolumeCopy copy) throws IOException, RuntimeFailure {

@@ -13,6 +13,7 @@ import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.Rollout;
 import io.stackctl.spec.RunOnce;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.archive.ArchiveConfigs;
 import io.stackctl.spec.project.Colocation;
 import io.stackctl.storage.SharedStorage;
 import java.util.ArrayList;
@@ -72,22 +73,23 @@ record HazardModel(World world, ClusterState before, List<ServiceSpec> requested
         boolean writes = stores(spec).findAny().isPresent();
         return switch (hazard.kind()) {
             case DETACH ->
-                live.map(old -> stores(old).anyMatch(mount -> !retains(old, spec, mount)))
+                live.map(old -> stores(old).anyMatch(mount -> !retains(old, spec, mount)) || replacesUpload(old, spec))
                         .orElseGet(() -> prunes || hasClaims(spec.name(), hazard.subject()));
             case SPLIT ->
-                writes
-                        && replicas(spec) > 1
-                        && spec.placement().maxReplicasPerNode() != 1
-                        && live.filter(old -> replicas(old) >= replicas(spec)
-                                        && old.container()
-                                                .mounts()
-                                                .equals(spec.container().mounts())
-                                        && old.placement()
-                                                .constraints()
-                                                .equals(spec.placement().constraints())
-                                        && old.placement().maxReplicasPerNode() != 1
-                                        && old.ports().equals(spec.ports()))
-                                .isEmpty();
+                mayLeaveOtherUser(spec, live)
+                        || (writes
+                                && replicas(spec) > 1
+                                && spec.placement().maxReplicasPerNode() != 1
+                                && live.filter(old -> replicas(old) >= replicas(spec)
+                                                && old.container()
+                                                        .mounts()
+                                                        .equals(spec.container().mounts())
+                                                && old.placement()
+                                                        .constraints()
+                                                        .equals(spec.placement().constraints())
+                                                && old.placement().maxReplicasPerNode() != 1
+                                                && old.ports().equals(spec.ports()))
+                                        .isEmpty());
             case OVERLAP ->
                 hazard.subject().equals(spec.name())
                         && spec.update().order() == Rollout.Order.START_FIRST
@@ -96,6 +98,31 @@ record HazardModel(World world, ClusterState before, List<ServiceSpec> requested
                                 .isEmpty();
             default -> false;
         };
+    }
+
+    private static boolean replacesUpload(ServiceSpec old, ServiceSpec spec) {
+        return ArchiveConfigs.projectVolumes(spec.container()).stream()
+                .anyMatch(volume -> ArchiveConfigs.hasWritableCopy(old.container(), volume.target()));
+    }
+
+    /** Whether the service gets new mounts or constraints, while another service with mounts has different constraints. */
+    private boolean mayLeaveOtherUser(ServiceSpec spec, Optional<ServiceSpec> live) {
+        var constraints = spec.placement().constraints();
+        return !constraints.isEmpty()
+                && !spec.container().mounts().isEmpty()
+                && live.filter(old -> old.placement().constraints().equals(constraints)
+                                && old.container()
+                                        .mounts()
+                                        .equals(spec.container().mounts())
+                                && old.container()
+                                        .labels()
+                                        .equals(spec.container().labels())
+                                && old.mode().equals(spec.mode()))
+                        .isEmpty()
+                && allSpecs()
+                        .anyMatch(other -> !other.name().equals(spec.name())
+                                && !other.container().mounts().isEmpty()
+                                && !other.placement().constraints().equals(constraints));
     }
 
     private List<String> certainHarms(ServiceSpec spec) {

@@ -34,6 +34,8 @@ class DataHazardsTest {
     private static final String VOLUMES = """
             x-db: &db {image: good, volumes: ["data:/data"]}
             x-first: &first {order: start-first}
+            x-here: &here {placement: {constraints: [node.hostname == n0]}}
+            x-there: &there {placement: {constraints: [node.hostname == n1]}}
             volumes:
               data: {}
               other: {}
@@ -85,6 +87,12 @@ class DataHazardsTest {
             a: {image: good} | db: {<<: *db, deploy: {mode: global}}                   |
             a: {image: good} | db: {image: good, volumes: ["slot:/a", "cache:/b", "nfs:/c", "data:/d:ro"], deploy: {replicas: 3}} |
             db: {<<: *db, deploy: {replicas: 2}} | db: {<<: *db, deploy: {replicas: 5}} |
+            a: {image: good} | db: {<<: *db, deploy: *here}, web: {<<: *db, deploy: *there} | split:shop_data
+            db: {<<: *db, deploy: *here} | db: {<<: *db, deploy: *here}, web: {<<: *db, deploy: *there} | split:shop_data
+            a: {image: good} | db: {<<: *db, deploy: *here}, web: {image: good, volumes: ["data:/data:ro"], deploy: *there} | split:shop_data
+            a: {image: good} | db: {<<: *db, deploy: *there}, web: *db                 |
+            a: {image: good} | db: {<<: *db, deploy: *here}, web: {image: good, volumes: ["other:/data"], deploy: *there} |
+            a: {image: good} | db: {image: good, volumes: &all ["cache:/a", "nfs:/b", "data:/c:ro"], deploy: *here}, web: {image: good, volumes: *all, deploy: *there} |
             db: *db | db: {<<: *db, deploy: {update_config: *first}}                   | overlap:shop_db
             a: {image: good} | db: {<<: *db, deploy: {update_config: *first}}          | overlap:shop_db
             db: {image: good, deploy: {update_config: *first}} | db: {<<: *db, deploy: {update_config: *first}} | overlap:shop_db

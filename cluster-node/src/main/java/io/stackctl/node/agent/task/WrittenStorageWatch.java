@@ -3,6 +3,7 @@ package io.stackctl.node.agent.task;
 import io.stackctl.cluster.Slot;
 import io.stackctl.node.agent.volume.VolumeDirectory;
 import io.stackctl.node.docker.ContainerState;
+import io.stackctl.node.docker.EngineVolumes;
 import io.stackctl.node.docker.EngineVolumes.Volume;
 import io.stackctl.node.docker.Labels;
 import io.stackctl.node.docker.RuntimeFailure;
@@ -13,7 +14,6 @@ import io.stackctl.spec.project.Colocation;
 import io.stackctl.storage.WrittenStorage;
 import io.stackctl.view.TaskAssignment;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,20 +22,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Finds the anonymous volumes and host directories in which a plain stack's task has data. Used by one runner thread. */
+/** Finds the anonymous volumes and host directories in which a task outside a project has data. Used by one runner thread. */
 final class WrittenStorageWatch {
     /** Short, because a drain that comes sooner does not know of the data. A check only lists an empty directory. */
     static final Duration INTERVAL = Duration.ofMillis(500);
 
     private static final Logger LOG = LoggerFactory.getLogger(WrittenStorageWatch.class);
-
-    /** The file systems that other nodes can mount too. */
-    private static final Pattern SHARED =
-            Pattern.compile("nfs.*|cifs|smb.*|ceph|.*gluster.*|lustre|gfs2|ocfs2|gpfs|beegfs|9p|virtiofs|fuse(\\..*)?");
 
     private record Candidate(String path, String storage, VolumeDirectory files) {}
 
@@ -65,11 +60,47 @@ final class WrittenStorageWatch {
     /** Begins to watch the task's container, once it has run. Later calls do nothing. */
     void begin(TaskAssignment task, ContainerState started) {
         try {
-            findCandidates(task, started);
+            if (AnonymousVolumes.isStandalone(task.spec())) {
+                findTemporaryVolumes(started);
+            } else {
+                findCandidates(task, started);
+            }
         } catch (RuntimeFailure failure) {
             // This must not fail a running task. The next inspection tries again.
             LOG.warn("cannot check the anonymous volumes of {} yet: {}", started.name(), failure.text());
         }
+    }
+
+    /** A standalone service's volumes are deleted with its task, so the managers must know which of them have data. */
+    private void findTemporaryVolumes(ContainerState started) throws RuntimeFailure {
+        if (container.isPresent() || started.anonymousVolumes().isEmpty()) {
+            return;
+        }
+        Optional<EngineVolumes> engine = context.runtime().volumes();
+        if (engine.isEmpty()) {
+            return;
+        }
+        empty.clear();
+        for (var mount : started.anonymousVolumes().entrySet()) {
+            String path = mount.getKey();
+            String name = mount.getValue();
+            Optional<Volume> volume = engine.get().find(name).filter(Volume::onNodeDisk);
+            if (volume.isEmpty() || AnonymousVolumes.isTemporary(path)) {
+                continue;
+            }
+            boolean filledByImage = SlotVolumes.hasFiles(volume.get(), false)
+                    && engine.get().testImageContent(started.image(), path, copy -> SlotVolumes.hasFiles(copy, false));
+            if (!filledByImage) {
+                watch(path, name, volume.get());
+            }
+        }
+        container = Optional.of(started);
+    }
+
+    /** A volume that cannot be read counts as written. */
+    private void watch(String path, String name, Volume volume) {
+        SlotVolumes.directory(volume)
+                .ifPresentOrElse(files -> empty.add(new Candidate(path, name, files)), () -> written.put(path, name));
     }
 
     private void findCandidates(TaskAssignment task, ContainerState started) throws RuntimeFailure {
@@ -89,10 +120,7 @@ final class WrittenStorageWatch {
                 volume.flatMap(SlotVolumes::directory).map(ServedMark::of).ifPresent(marks::add);
                 continue;
             }
-            SlotVolumes.directory(volume.get())
-                    .ifPresentOrElse(
-                            files -> empty.add(new Candidate(mount.getKey(), name, files)),
-                            () -> written.put(mount.getKey(), name));
+            watch(mount.getKey(), name, volume.get());
         }
         if (task.slot() instanceof Slot.Replica) {
             task.spec()
@@ -114,7 +142,7 @@ final class WrittenStorageWatch {
         try {
             if (source.isPresent()) {
                 Path directory = VolumeDirectory.locate(source.get());
-                if (!SHARED.matcher(Files.getFileStore(directory).type()).matches()) {
+                if (!SharedFileSystems.contain(directory)) {
                     return Optional.of(new Candidate(path, source.get(), new VolumeDirectory(directory)));
                 }
             }

@@ -14,6 +14,7 @@ import io.stackctl.cluster.BackupStatus.Kind;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Node;
+import io.stackctl.cluster.NodeId;
 import io.stackctl.node.backup.restic.Restic;
 import io.stackctl.node.control.api.BackupMessages;
 import io.stackctl.node.control.rpc.Replies;
@@ -23,6 +24,7 @@ import io.stackctl.node.store.StoreException;
 import io.stackctl.node.trust.Principal;
 import io.stackctl.node.volume.manager.ClientProgress;
 import io.stackctl.node.volume.manager.Refusals;
+import io.stackctl.plan.LostDirectories;
 import io.stackctl.plan.ServiceOperations;
 import io.stackctl.wire.proto.BackupRepositorySecrets;
 import io.stackctl.wire.proto.BackupSelector;
@@ -35,6 +37,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,6 +51,7 @@ public final class RepositoryRecovery implements AutoCloseable {
     private final Path staging;
     private final List<String> sources = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
+    private final List<String> lostDirectories = new ArrayList<>();
 
     /** {@code images}: the directory in which the manager will look for image layers. */
     public RepositoryRecovery(RepositoryRestoreMessage options, Path images) {
@@ -96,13 +100,19 @@ public final class RepositoryRecovery implements AutoCloseable {
         var history = volumes.snapshots().stream()
                 .filter(snapshot -> snapshot.isInHistoryOf(state))
                 .toList();
-        var plan = RecoveryPlan.of(
-                state, id -> state.nodes().get(id).filter(this::keepsNode).isEmpty(), history, options.getNodes());
+        Predicate<NodeId> isLost =
+                id -> state.nodes().get(id).filter(this::keepsNode).isEmpty();
+        var plan = RecoveryPlan.of(state, isLost, history, options.getNodes());
         volumes.failures().forEach(failure -> warnings.add(failure + "; newer backups in it are not restored"));
         warnings.addAll(plan.warnings());
         ClusterArchive.incompleteImages(state, layers())
                 .forEach(name -> warnings.add("the backup lacks a layer of image " + name + "; push it again"));
-        var planned = state.with(plan.changes());
+        var directories = LostDirectories.of(state, (id, _) -> isLost.test(id), Instant.now());
+        if (!options.getReadOnly()) {
+            warnings.addAll(directories.warnings());
+            lostDirectories.addAll(directories.paths());
+        }
+        var planned = state.with(plan.changes()).with(directories.changes());
         List<BackupSnapshot> chosen = PlannedRestore.all(planned).stream()
                 .flatMap(restore -> restore.snapshotIn(volumes.snapshots()).stream())
                 .toList();
@@ -113,6 +123,11 @@ public final class RepositoryRecovery implements AutoCloseable {
                             restore.volume() + " from " + RestoreText.source(state, snapshot, Instant.now())));
         }
         return new BackupFile.Content(content.label(), options.getReadOnly() ? withServicesStopped(planned) : planned);
+    }
+
+    /** The host directories for which {@link #download} has stopped services. */
+    public List<String> lostDirectories() {
+        return List.copyOf(lostDirectories);
     }
 
     /** A drill has production's secrets, so it must run nothing, not even a pre-deploy command, until a user starts it. */

@@ -50,8 +50,8 @@ record DisprovenHazards(VolumeSurvey volumes) {
     private Set<String> tokens(List<HazardMessage> messages) {
         List<Hazard> detaching = HazardCodec.fromMessages(messages).stream()
                 .filter(hazard -> hazard.kind() == Hazard.Kind.DETACH)
-                // A directory from Compose is no volume, and its node has already reported files in it.
-                .filter(hazard -> !hazard.subject().startsWith("/"))
+                // A directory from Compose or in a task is no named volume, so the nodes cannot be asked for it.
+                .filter(hazard -> !hazard.subject().contains("/"))
                 .toList();
         Set<String> empty =
                 volumes.emptyVolumes(detaching.stream().map(Hazard::subject).toList());

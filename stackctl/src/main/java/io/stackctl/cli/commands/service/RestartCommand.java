@@ -4,11 +4,14 @@ import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.Requests;
 import io.stackctl.cli.client.Responses;
 import io.stackctl.cli.compose.LocalProject;
+import io.stackctl.cli.compose.StackInput;
+import io.stackctl.cli.framework.AcceptOption;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.framework.ExitCode;
 import io.stackctl.cli.framework.ProjectCommand;
 import io.stackctl.cli.wait.WaitOptions;
+import io.stackctl.plan.Consent;
 import io.stackctl.report.ServiceState;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,6 +44,9 @@ public final class RestartCommand implements Callable<Integer>, ProjectCommand {
 
     @Mixin
     private final WaitOptions wait = new WaitOptions();
+
+    @Mixin
+    private final AcceptOption accept = new AcceptOption();
 
     private boolean fromProject;
 
@@ -91,10 +97,13 @@ public final class RestartCommand implements Callable<Integer>, ProjectCommand {
             ServiceState live = ServiceNames.find(client, name);
             RestartPlan.requireRestartable(live);
             var spec = live.spec().withForceUpdate(live.spec().forceUpdate() + 1);
-            results.add(client.updateService(
-                    live.service(),
-                    new Requests.Service(
-                            spec, false, false, new TreeMap<>(), live.service().stopped())));
+            var request = new Requests.Service(
+                    spec, false, false, new TreeMap<>(), live.service().stopped());
+            results.add(accept.submit(
+                    context,
+                    "service " + name + " was not restarted",
+                    tokens -> client.updateService(
+                            live.service(), request.withConsent(new Consent(tokens, StackInput.author(context))))));
             context.printLine("Restarting service " + name);
         }
         return new ServiceWait(context, client, wait).runAll("restart", results);

@@ -14,6 +14,9 @@ import io.stackctl.cluster.Phase;
 import io.stackctl.report.ServiceHealth;
 import io.stackctl.report.ServiceState;
 import io.stackctl.rollout.ServiceVerdict;
+import io.stackctl.spec.AnonymousVolumes;
+import io.stackctl.spec.MountSpec;
+import io.stackctl.spec.ServiceSpec;
 import io.stackctl.volume.VolumeMount;
 import io.stackctl.wire.retry.Deadline;
 import java.time.Duration;
@@ -131,7 +134,7 @@ final class RestoreWait {
             var verdict = service.verdict(response.nodes(), now);
             if (service.service().stopped() || service.spec().mode().job()) {
                 // No task of such a service shows that its data is missing.
-                if (VolumeMount.of(service.spec()).stream().anyMatch(mount -> missingVolumes.contains(mount.name()))) {
+                if (mountsMissingData(service.spec())) {
                     failed.add(service.name());
                 }
                 continue;
@@ -167,6 +170,13 @@ final class RestoreWait {
                         : "The cluster is restored, but these services cannot start: " + String.join(", ", failed)
                                 + ". Show the causes with: stackctl doctor");
         return Optional.of(failed.isEmpty() ? ExitCode.SUCCESS : ExitCode.FAILED);
+    }
+
+    private boolean mountsMissingData(ServiceSpec spec) {
+        return VolumeMount.of(spec).stream().anyMatch(mount -> missingVolumes.contains(mount.name()))
+                || spec.container().mounts().stream()
+                        .anyMatch(mount -> mount instanceof MountSpec.Bind bind
+                                && missingVolumes.contains(AnonymousVolumes.normalizePath(bind.source())));
     }
 
     /**
