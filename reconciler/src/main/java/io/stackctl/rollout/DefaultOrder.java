@@ -1,5 +1,7 @@
 package io.stackctl.rollout;
 
+import io.stackctl.cluster.Phase;
+import io.stackctl.spec.Healthcheck;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Feature;
 import io.stackctl.cluster.Node;
@@ -44,7 +46,8 @@ public final class DefaultOrder {
                 .or(() -> ExclusiveResources.of(outgoing, old))
                 .or(() -> OrderReason.OUTGOING_VERSION.when(rollsBackStopFirstVersion(outgoing)))
                 .or(() -> OrderReason.SHARED_NAMESPACE.when(ownsSharedNamespace))
-                .or(() -> OrderReason.NO_CLIENTS.when(!hasClients(old)))
+                .or(() -> OrderReason.UNSEEN_PORTS.when(hasClientsIfListening && dependsOnUnseenPorts(outgoing, old)))
+.or(() -> OrderReason.NO_CLIENTS.when(!hasClients(old)))
                 .or(() -> old.node().flatMap(state.nodes()::get).flatMap(this::onNode))
                 .orElse(OrderReason.HAS_CLIENTS);
     }
@@ -57,6 +60,24 @@ public final class DefaultOrder {
                 && Stream.concat(Stream.of(outgoing), replaced.stream())
                         .flatMap(spec -> Stream.of(spec.update(), spec.rollback()))
                         .anyMatch(rollout -> rollout.order() == Rollout.Order.STOP_FIRST && !rollout.orderUnset());
+    }
+
+    /**
+     * A running task reports no ports in a sandbox, or on a kernel without socket diagnostics. Only its spec can then show
+     * that it has clients, and only a health check that its replacement is ready for them.
+     */
+    private boolean dependsOnUnseenPorts(ServiceSpec outgoing, Task old) {
+        return old.phase() == Phase.RUNNING
+                && old.status().ports().equals(ListeningPorts.UNKNOWN)
+                && !(hasClients(old) && replacementHasHealthCheck(outgoing, old));
+    }
+
+    /** A check that the old task has passed although its spec declares none is the image's. */
+    private boolean replacementHasHealthCheck(ServiceSpec outgoing, Task old) {
+        return next.container().declaresHealthCheck()
+                || (old.status().health().passed()
+                        && !outgoing.container().declaresHealthCheck()
+                        && next.container().healthcheck().filter(Healthcheck::disabled).isEmpty());
     }
 
     private boolean hasClients(Task old) {

@@ -102,13 +102,14 @@ final class ProgramImages {
         load(builders, packages, alembic());
     }
 
+    /** Imports the images with these names. */
+    static void loadNamed(Host host, String... names) {
+        all().stream().filter(image -> List.of(names).contains(image.name())).forEach(image -> load(host, packages(), image));
+    }
+
     /** Imports PostgreSQL, Traefik and RabbitMQ. */
     static void loadServers(Host host) {
-        for (Image image : all()) {
-            if (image.name().matches("test/(postgres|traefik):1")) {
-                load(host, packages(), image);
-            }
-        }
+        loadNamed(host, "test/postgres:1", "test/traefik:1");
         load(
                 host,
                 PackageLayer.with("rabbitmq-server"),

@@ -1,5 +1,9 @@
 package io.stackctl.simulation.operator;
 
+import io.stackctl.cluster.reason.HealthResults;
+import io.stackctl.cluster.reason.ListeningPorts;
+import io.stackctl.outage.Outage;
+import io.stackctl.spec.Healthcheck;
 import static io.stackctl.simulation.operator.DefaultOrderEdit.SERVER;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -90,7 +94,33 @@ class DefaultOrderTest {
         deploy(SERVER);
         changeNode(this::withoutMemory);
 
-        release(SERVER, OrderReason.LOW_MEMORY);
+        assertIsDownWithoutAdvice(release(SERVER, OrderReason.LOW_MEMORY));
+    }
+
+    @Test
+    void aNodeThatSeesNoPortsStopsFirst() {
+        deploy(SERVER);
+        hidePorts(HealthResults.NONE);
+
+        assertIsDownWithoutAdvice(release(SERVER, OrderReason.UNSEEN_PORTS));
+    }
+
+    @Test
+    void aDeclaredHealthCheckMakesUpForUnseenPorts() {
+        deploy(SERVER);
+        hidePorts(HealthResults.NONE);
+        var check = new Healthcheck(List.of("CMD", "true"), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+
+        release(SERVER.withContainer(SERVER.container().withHealthcheck(check)), OrderReason.HAS_CLIENTS);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, HAS_CLIENTS", "true, UNSEEN_PORTS"})
+    void theHealthCheckOfTheImageDoesSoUnlessItIsDisabled(boolean disabled, OrderReason reason) {
+        deploy(SERVER);
+        hidePorts(HealthResults.PASSED);
+
+        release(disabled ? SERVER.withContainer(SERVER.container().withHealthcheck(Healthcheck.OFF)) : SERVER, reason);
     }
 
     @Test
@@ -223,6 +253,17 @@ class DefaultOrderTest {
                         : Stream.empty())
                 .findFirst()
                 .orElseThrow();
+    }
+
+    private static void assertIsDownWithoutAdvice(ObservedRollout rollout) {
+        assertThat(AnnouncedDowntime.of(rollout).outages())
+                .map(Outage::message)
+                .containsExactly("web is down until its new task is ready");
+    }
+
+    private void hidePorts(HealthResults health) {
+        Task old = task();
+        change(new Change.PutTask(old.reporting(old.status().withPorts(ListeningPorts.UNKNOWN).withHealth(health))));
     }
 
     private Node withoutMemory(Node node) {

@@ -53,6 +53,7 @@ public final class TaskRunner implements Runnable {
     private final ForeignWriterWatch foreignWriters;
     private final WrittenStorageWatch storage;
     private final ManualStop manualStop;
+    private final TraefikRoute traefikRoute = new TraefikRoute();
     private final boolean newOnNode;
     private boolean adopted;
     private volatile boolean mayBeRunning;
@@ -111,7 +112,11 @@ public final class TaskRunner implements Runnable {
         return mayBeRunning;
     }
 
-    public ManualStop manualStop() {
+    public TraefikRoute traefikRoute() {
+ return traefikRoute;
+ }
+
+ public ManualStop manualStop() {
         return manualStop;
     }
 
@@ -469,6 +474,7 @@ public final class TaskRunner implements Runnable {
         if (container.isPresent() && container.get().condition() == Condition.RUNNING) {
             if (inbox.instructions().isStopping()) {
                 context.routing().awaitUnrouted(task);
+ if (context.proxies().canRouteAround(task, container.get())) { traefikRoute.awaitRemoval(); }
             }
             TaskHooks.PreStop preStop = hooks.beforeStop(task, container.get());
             preStop.warning().ifPresent(warning -> tracker.setWarning(warning, true));
@@ -530,6 +536,7 @@ public final class TaskRunner implements Runnable {
             context.reporter().report(key, status.withWrittenStorage(storage.written()));
         }
         mayBeRunning = status.phase().started();
+ traefikRoute.update(status);
     }
 
     private Instant now() {

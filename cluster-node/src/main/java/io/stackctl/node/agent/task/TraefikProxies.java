@@ -1,5 +1,7 @@
 package io.stackctl.node.agent.task;
 
+import java.util.Collection;
+import io.stackctl.cluster.Desired;
 import io.stackctl.node.docker.ContainerState;
 import io.stackctl.spec.Command;
 import io.stackctl.view.DesiredNodeState;
@@ -29,7 +31,10 @@ public final class TraefikProxies {
     /** The node's Traefik tasks that may route to containers without labels, as Traefik does by default. */
     private volatile List<TaskAssignment> exposingAll = List.of();
 
+    private volatile Collection<TaskAssignment> tasks = List.of();
+
     public void update(DesiredNodeState nodeState) {
+        tasks = nodeState.tasks().values();
         exposingAll = nodeState.tasks().values().stream()
                 .filter(TraefikProxies::mayExposeAll)
                 .toList();
@@ -40,6 +45,13 @@ public final class TraefikProxies {
         return enableTraefik(container.labels())
                 .orElseGet(() -> enableTraefik(task.spec().labels()).isEmpty()
                         && exposingAll.stream().anyMatch(proxy -> reaches(proxy, task)));
+    }
+
+    /** Whether Traefik may route to the container, and this node has another task that can take its requests. */
+    boolean canRouteAround(TaskAssignment task, ContainerState container) {
+        return routeByEngineHealth(task, container)
+                && tasks.stream().anyMatch(other -> other.desired() == Desired.RUNNING
+                        && other.key().service().equals(task.key().service()));
     }
 
     /** Empty if there is no label for Traefik. */

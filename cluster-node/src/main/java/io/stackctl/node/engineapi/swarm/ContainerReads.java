@@ -1,5 +1,8 @@
 package io.stackctl.node.engineapi.swarm;
 
+import java.util.Set;
+import io.stackctl.node.docker.Labels;
+import io.stackctl.node.engineapi.http.ApiRequest;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.docker.engine.BackupPauses;
 import io.stackctl.node.docker.engine.LocalEngine;
@@ -32,12 +35,13 @@ final class ContainerReads implements SwarmEndpoints.Group {
                         && (path.size() == 2 || path.size() == 3)
                         && path.getFirst().equals("containers")
                         && path.getLast().equals("json")
-                ? Optional.of(request -> read(request.path()))
+                ? Optional.of(request -> read(request))
                 : Optional.empty();
     }
 
     /** A request that fails is forwarded unchanged, so that the client gets the engine's own error. */
-    private ApiResponse read(ApiPath path) throws ApiException {
+    private ApiResponse read(ApiRequest request) throws ApiException {
+ ApiPath path = request.path();
         Filters filters;
         try {
             filters = Filters.parseAnyKeys(path);
@@ -45,8 +49,8 @@ final class ContainerReads implements SwarmEndpoints.Group {
             return ApiResponse.Proxied.UNCHANGED;
         }
         var tasks = TaskFilter.of(isList(path) ? filters.get(TaskFilter.KEY) : List.of());
-        try {
-            return read(path, filters.with(TaskFilter.KEY, List.of()), tasks);
+        Set<String> hidden = isList(path) && TraefikView.appliesTo(request) ? new TraefikView(cluster).beginList() : Set.of();
+ try { return read(path, filters.with(TaskFilter.KEY, List.of()), tasks, hidden);
         } catch (RuntimeFailure failed) {
             if (tasks.isPresent()) {
                 // A forwarded request might succeed, and list tasks as plain containers.
@@ -56,9 +60,9 @@ final class ContainerReads implements SwarmEndpoints.Group {
         }
     }
 
-    private ApiResponse read(ApiPath path, Filters filters, Optional<TaskFilter> tasks) throws RuntimeFailure {
+    private ApiResponse read(ApiPath path, Filters filters, Optional<TaskFilter> tasks, Set<String> hiddenTasks) throws RuntimeFailure {
         var networks = NetworkTranslation.of(cluster, engine);
-        if (networks.mappings().isEmpty() && pauses.isEmpty() && tasks.isEmpty()) {
+        if (networks.mappings().isEmpty() && pauses.isEmpty() && tasks.isEmpty() && hiddenTasks.isEmpty()) {
             return ApiResponse.Proxied.UNCHANGED;
         }
         var query = new TreeMap<String, String>();
@@ -81,7 +85,7 @@ final class ContainerReads implements SwarmEndpoints.Group {
             query.put("all", "1");
         }
         var edited = engine.getAndEdit(path.version(), path.segments(), query, container -> {
-            if (tasks.isPresent() && !tasks.get().matches(container)) {
+            if ((tasks.isPresent() && !tasks.get().matches(container)) || hiddenTasks.contains(container.path("Labels").path(Labels.TASK).asString(""))) {
                 container.removeAll();
                 return;
             }

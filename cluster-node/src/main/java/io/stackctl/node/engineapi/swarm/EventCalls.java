@@ -52,7 +52,9 @@ final class EventCalls implements SwarmEndpoints.Group {
         return new ApiResponse.Streamed(200, Bodies.JSON_HEADERS, client -> {
             var sink = new SharedSink(client, new ReentrantLock());
             var copier = Thread.ofVirtual().name("engine-events").start(() -> copy(feed, sink));
-            try (feed) {
+            Optional<Thread> announcer = TraefikView.appliesTo(request)
+ ? Optional.of(Thread.ofVirtual().name("traefik-events").start(() -> announce(sink))) : Optional.empty();
+ try (feed) {
                 if (initial.isPresent()) {
                     replay(initial.get(), since, until, filters, sink);
                     if (!follow(initial.get(), until, filters, sink)) {
@@ -62,6 +64,7 @@ final class EventCalls implements SwarmEndpoints.Group {
                 copier.join();
             } finally {
                 copier.interrupt();
+ announcer.ifPresent(Thread::interrupt);
             }
         });
     }
@@ -112,7 +115,17 @@ final class EventCalls implements SwarmEndpoints.Group {
         }
     }
 
-    /** Lets two threads write to one client, one whole event at a time. */
+    private void announce(SharedSink client) {
+        try {
+            new TraefikView(cluster).announceChanges(client::write);
+        } catch (IOException disconnected) {
+            // The client has disconnected.
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Lets several threads write to one client, one whole event at a time. */
     private record SharedSink(Sink client, ReentrantLock lock) {
         void write(SwarmEvent event, Filters filters) throws IOException, InterruptedException {
             if (event.matches(filters)) {
