@@ -56,4 +56,6 @@ jobs:
           cp ubuntu-24.04/* ubuntu-24.04-arm/
           cd ubuntu-24.04-arm
           sha256sum stack* > SHA256SUMS
-          gh release create "$GITHUB_REF_NAME" --draft --verify-tag --notes "Read docs/upgrading.md before you upgrade." ./*
+          tree=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY/blob/$GITHUB_REF_NAME
+          notes="The [changelog]($tree/CHANGELOG.md) lists what is new, and each breaking change. Read it before you [upgrade]($tree/docs/upgrading.md)."
+          gh release create "$GITHUB_REF_NAME" --draft --verify-tag --notes "$notes" ./*
