@@ -1,7 +1,5 @@
 package io.stackctl.outage;
 
-import io.stackctl.rollout.DefaultOrder;
-import io.stackctl.rollout.OrderReason;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Progress;
@@ -10,6 +8,8 @@ import io.stackctl.cluster.Slot;
 import io.stackctl.outage.Outage.Remedy;
 import io.stackctl.plan.StackPlan;
 import io.stackctl.rehearsal.Rehearsal;
+import io.stackctl.rollout.DefaultOrder;
+import io.stackctl.rollout.OrderReason;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.Rollout;
@@ -102,7 +102,11 @@ final class RemedyTrials {
     /** Two tasks on one volume can corrupt it. A task with a host port could overlap only by leaving its clients' node. */
     private boolean mayOverlap(ServiceVersion old) {
         ServiceVersion next = ServiceVersion.of(after, next(old));
-        return !old.hasHostPort() && !next.hasHostPort() && !hasStorage(old.spec()) && !hasStorage(next.spec()) && !isHinderedByNode(old);
+        return !old.hasHostPort()
+                && !next.hasHostPort()
+                && !hasStorage(old.spec())
+                && !hasStorage(next.spec())
+                && !isHinderedByNode(old);
     }
 
     /** A rehearsal neither runs out of memory nor sends requests to a task that does not listen yet. */
@@ -110,7 +114,9 @@ final class RemedyTrials {
         ServiceSpec spec = after.spec(next(old));
         var order = new DefaultOrder(before, before.services().get(old.id()).orElseThrow(), spec);
         return spec.update().orderUnset()
-                && before.tasks().of(old.id()).values()
+                && before.tasks()
+                        .of(old.id())
+                        .values()
                         .filter(task -> ServingHistory.serves(before, task))
                         .map(order::of)
                         .anyMatch(reason -> reason == OrderReason.LOW_MEMORY || reason == OrderReason.UNSEEN_PORTS);

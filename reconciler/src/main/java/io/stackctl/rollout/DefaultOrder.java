@@ -1,14 +1,14 @@
 package io.stackctl.rollout;
 
-import io.stackctl.cluster.Phase;
-import io.stackctl.spec.Healthcheck;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Feature;
 import io.stackctl.cluster.Node;
+import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.ListeningPorts;
+import io.stackctl.spec.Healthcheck;
 import io.stackctl.spec.Rollout;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.project.SharedNamespaces;
@@ -47,7 +47,7 @@ public final class DefaultOrder {
                 .or(() -> OrderReason.OUTGOING_VERSION.when(rollsBackStopFirstVersion(outgoing)))
                 .or(() -> OrderReason.SHARED_NAMESPACE.when(ownsSharedNamespace))
                 .or(() -> OrderReason.UNSEEN_PORTS.when(hasClientsIfListening && dependsOnUnseenPorts(outgoing, old)))
-.or(() -> OrderReason.NO_CLIENTS.when(!hasClients(old)))
+                .or(() -> OrderReason.NO_CLIENTS.when(!hasClients(old)))
                 .or(() -> old.node().flatMap(state.nodes()::get).flatMap(this::onNode))
                 .orElse(OrderReason.HAS_CLIENTS);
     }
@@ -77,7 +77,10 @@ public final class DefaultOrder {
         return next.container().declaresHealthCheck()
                 || (old.status().health().passed()
                         && !outgoing.container().declaresHealthCheck()
-                        && next.container().healthcheck().filter(Healthcheck::disabled).isEmpty());
+                        && next.container()
+                                .healthcheck()
+                                .filter(Healthcheck::disabled)
+                                .isEmpty());
     }
 
     private boolean hasClients(Task old) {

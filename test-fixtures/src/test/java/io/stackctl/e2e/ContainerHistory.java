@@ -13,9 +13,15 @@ record ContainerHistory(Member node, Instant since) {
     /** Returns {@code start}, {@code die} and {@code oom} in the order in which they happened to the service's containers. */
     List<String> of(String service) {
         return Commands.output(
-                        "docker", "-H", node.host().engine().address(), "events",
-                        "--since=" + since, "--until=" + Instant.now(),
-                        "--filter=event=start", "--filter=event=die", "--filter=event=oom",
+                        "docker",
+                        "-H",
+                        node.host().engine().address(),
+                        "events",
+                        "--since=" + since,
+                        "--until=" + Instant.now(),
+                        "--filter=event=start",
+                        "--filter=event=die",
+                        "--filter=event=oom",
                         "--format={{.Action}} {{.Actor.Attributes.name}}")
                 .stream()
                 .filter(line -> line.contains(" " + service + "."))

@@ -51,7 +51,10 @@ class DefaultReleaseTest {
         ContainerHistory database = ContainerHistory.fromNow(node);
         assertThat(deploy(shop(2, 2))).contains("downtime: db is down until its new task is ready");
         assertThat(database.of("site_db")).containsExactly("die", "start");
-        Await.until("the site reads its data again", LabCluster.LIMIT, () -> get("shop").equals("2 200"));
+        Await.until(
+                "the site reads its data again",
+                LabCluster.LIMIT,
+                () -> get("shop").equals("2 200"));
     }
 
     @Test
@@ -69,7 +72,8 @@ class DefaultReleaseTest {
         for (var visitor : visitors.entrySet()) {
             responses.put(visitor.getKey(), visitor.getValue().responses());
         }
-        assertThat(responses.values()).as("%s\n%s", responses, output)
+        assertThat(responses.values())
+                .as("%s\n%s", responses, output)
                 .allSatisfy(counts -> assertThat(counts).containsOnlyKeys("1 200", "2 200"));
     }
 
@@ -154,11 +158,19 @@ class DefaultReleaseTest {
                     <<: *server
                     deploy:
                       labels: [%7$s, traefik.swarm.lbswarm=true, traefik.swarm.network=site_default]
-                """.formatted(TestImages.BOX, version, PORT, version == 1 ? "1s" : "8s", route("checked"), route("unchecked"), route("swarm"));
+                """.formatted(
+                        TestImages.BOX,
+                        version,
+                        PORT,
+                        version == 1 ? "1s" : "8s",
+                        route("checked"),
+                        route("unchecked"),
+                        route("swarm"));
     }
 
     private static String route(String site) {
-        return "traefik.enable=true, 'traefik.http.routers.%1$s.rule=Host(`%1$s`)', traefik.http.services.%1$s.loadbalancer.server.port=80".formatted(site);
+        return "traefik.enable=true, 'traefik.http.routers.%1$s.rule=Host(`%1$s`)', traefik.http.services.%1$s.loadbalancer.server.port=80"
+                .formatted(site);
     }
 
     private String deploy(String compose) {
@@ -172,7 +184,8 @@ class DefaultReleaseTest {
         Await.until(site + " responds", LabCluster.LIMIT, () -> get(site).equals("1 200"));
         Path log = Files.createFile(node.host().directory().resolve(site + ".responses"));
         Path stop = Path.of(log + ".stop");
-        Process loop = cluster.lab().fabric()
+        Process loop = cluster.lab()
+                .fabric()
                 .startOutside("until [ -e %s ]; do echo $(%s); done > %s".formatted(stop, request(site), log));
         return new Visitor(loop, log, stop);
     }
@@ -191,7 +204,8 @@ class DefaultReleaseTest {
         /** Ends the visit after some more requests, and counts each distinct response. */
         Map<String, Long> responses() throws IOException {
             long wanted = Files.size(log) + 20L * "2 200\n".length();
-            Await.until("20 more responses", LabCluster.LIMIT, () -> log.toFile().length() >= wanted);
+            Await.until(
+                    "20 more responses", LabCluster.LIMIT, () -> log.toFile().length() >= wanted);
             Files.createFile(stop);
             Await.until("the requests have ended", LabCluster.LIMIT, () -> !loop.isAlive());
             return Files.readAllLines(log).stream().collect(Collectors.groupingBy(line -> line, Collectors.counting()));

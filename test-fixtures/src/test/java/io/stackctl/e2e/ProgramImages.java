@@ -104,7 +104,9 @@ final class ProgramImages {
 
     /** Imports the images with these names. */
     static void loadNamed(Host host, String... names) {
-        all().stream().filter(image -> List.of(names).contains(image.name())).forEach(image -> load(host, packages(), image));
+        all().stream()
+                .filter(image -> List.of(names).contains(image.name()))
+                .forEach(image -> load(host, packages(), image));
     }
 
     /** Imports PostgreSQL, Traefik and RabbitMQ. */

@@ -17,7 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("cluster")
 class SmallNodeReleaseTest {
     /** Starts the daemon in that cgroup, and shows it the cgroup as the root, as a container would. */
-    private static final String LAUNCHER = """
+    private static String launcher(Lab lab) {
+        return """
             #!/bin/sh -e
             root=/sys/fs/cgroup
             [ ! -d $root/memory ] || root=$root/memory
@@ -36,19 +37,23 @@ class SmallNodeReleaseTest {
             mkdir -p "$private"
             mount --bind --make-shared "$private" "$private"
             exec unshare --mount --propagation unchanged sh -ec 'mount --bind "$1" "$2"; shift 2; exec "$@"' sh $group $root '%s' "$@"
-            """;
+            """.formatted(
+                lab.controlGroup(), lab.hosts().getFirst().directory(), Member.STACKCTL.resolveSibling("stackd"));
+    }
 
     @Test
     void onlyTheServiceWhoseSecondCopyFitsStartsFirst(@TempDir Path tree) throws IOException {
         Path launcher = Files.createDirectory(tree.resolve("bin")).resolve("stackd");
         Lab lab = Lab.start(1);
-        Files.writeString(launcher, LAUNCHER.formatted(lab.controlGroup(), lab.hosts().getFirst().directory(), Member.STACKCTL.resolveSibling("stackd")));
+        Files.writeString(launcher, launcher(lab));
         Files.setPosixFilePermissions(launcher, PosixFilePermissions.fromString("rwx------"));
         try (LabCluster cluster = LabCluster.found(lab, 1, tree)) {
             Member node = cluster.member(1);
             cluster.deployed(node, "s", stack(1));
             String next = node.write("next.yml", stack(2)).toString();
-            Await.until("the node has measured its memory", LabCluster.LIMIT,
+            Await.until(
+                    "the node has measured its memory",
+                    LabCluster.LIMIT,
                     () -> node.run("diff", "-c", next, "s").all().contains("lacks the memory"));
 
             assertThat(node.run("diff", "-c", next, "s").all())
@@ -60,7 +65,9 @@ class SmallNodeReleaseTest {
             var release = cluster.deploy(node, "s", stack(2));
 
             assertThat(release.code()).as(release.all()).isZero();
-            assertThat(release.all()).contains("large is down until its new task is ready").doesNotContain("small is down");
+            assertThat(release.all())
+                    .contains("large is down until its new task is ready")
+                    .doesNotContain("small is down");
             assertThat(history.of("s_large")).containsExactly("die", "start");
             assertThat(history.of("s_small")).containsExactly("start", "die");
         }

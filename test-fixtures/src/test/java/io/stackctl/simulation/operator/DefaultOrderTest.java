@@ -1,9 +1,5 @@
 package io.stackctl.simulation.operator;
 
-import io.stackctl.cluster.reason.HealthResults;
-import io.stackctl.cluster.reason.ListeningPorts;
-import io.stackctl.outage.Outage;
-import io.stackctl.spec.Healthcheck;
 import static io.stackctl.simulation.operator.DefaultOrderEdit.SERVER;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,13 +7,17 @@ import io.stackctl.cluster.Change;
 import io.stackctl.cluster.Feature;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Task;
+import io.stackctl.cluster.reason.HealthResults;
+import io.stackctl.cluster.reason.ListeningPorts;
 import io.stackctl.fixtures.NodeBuilder;
 import io.stackctl.fixtures.SpecBuilder;
+import io.stackctl.outage.Outage;
 import io.stackctl.plan.Effect;
 import io.stackctl.plan.PlanStep;
 import io.stackctl.rollout.OrderReason;
 import io.stackctl.simulation.engine.Route;
 import io.stackctl.simulation.engine.World;
+import io.stackctl.spec.Healthcheck;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.ServiceSpec;
@@ -109,7 +109,13 @@ class DefaultOrderTest {
     void aDeclaredHealthCheckMakesUpForUnseenPorts() {
         deploy(SERVER);
         hidePorts(HealthResults.NONE);
-        var check = new Healthcheck(List.of("CMD", "true"), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+        var check = new Healthcheck(
+                List.of("CMD", "true"),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
 
         release(SERVER.withContainer(SERVER.container().withHealthcheck(check)), OrderReason.HAS_CLIENTS);
     }
@@ -263,7 +269,8 @@ class DefaultOrderTest {
 
     private void hidePorts(HealthResults health) {
         Task old = task();
-        change(new Change.PutTask(old.reporting(old.status().withPorts(ListeningPorts.UNKNOWN).withHealth(health))));
+        change(new Change.PutTask(
+                old.reporting(old.status().withPorts(ListeningPorts.UNKNOWN).withHealth(health))));
     }
 
     private Node withoutMemory(Node node) {

@@ -113,10 +113,10 @@ public final class TaskRunner implements Runnable {
     }
 
     public TraefikRoute traefikRoute() {
- return traefikRoute;
- }
+        return traefikRoute;
+    }
 
- public ManualStop manualStop() {
+    public ManualStop manualStop() {
         return manualStop;
     }
 
@@ -474,7 +474,9 @@ public final class TaskRunner implements Runnable {
         if (container.isPresent() && container.get().condition() == Condition.RUNNING) {
             if (inbox.instructions().isStopping()) {
                 context.routing().awaitUnrouted(task);
- if (context.proxies().canRouteAround(task, container.get())) { traefikRoute.awaitRemoval(); }
+                if (context.proxies().canRouteAround(task, container.get())) {
+                    traefikRoute.awaitRemoval();
+                }
             }
             TaskHooks.PreStop preStop = hooks.beforeStop(task, container.get());
             preStop.warning().ifPresent(warning -> tracker.setWarning(warning, true));
@@ -536,7 +538,7 @@ public final class TaskRunner implements Runnable {
             context.reporter().report(key, status.withWrittenStorage(storage.written()));
         }
         mayBeRunning = status.phase().started();
- traefikRoute.update(status);
+        traefikRoute.update(status);
     }
 
     private Instant now() {

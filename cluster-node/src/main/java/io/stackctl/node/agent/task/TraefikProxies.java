@@ -1,12 +1,12 @@
 package io.stackctl.node.agent.task;
 
-import java.util.Collection;
 import io.stackctl.cluster.Desired;
 import io.stackctl.node.docker.ContainerState;
 import io.stackctl.spec.Command;
 import io.stackctl.view.DesiredNodeState;
 import io.stackctl.view.TaskAssignment;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -50,8 +50,9 @@ public final class TraefikProxies {
     /** Whether Traefik may route to the container, and this node has another task that can take its requests. */
     boolean canRouteAround(TaskAssignment task, ContainerState container) {
         return routeByEngineHealth(task, container)
-                && tasks.stream().anyMatch(other -> other.desired() == Desired.RUNNING
-                        && other.key().service().equals(task.key().service()));
+                && tasks.stream()
+                        .anyMatch(other -> other.desired() == Desired.RUNNING
+                                && other.key().service().equals(task.key().service()));
     }
 
     /** Empty if there is no label for Traefik. */

@@ -1,16 +1,16 @@
 package io.stackctl.node.engineapi.swarm;
 
-import java.util.Set;
 import io.stackctl.node.docker.Labels;
-import io.stackctl.node.engineapi.http.ApiRequest;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.docker.engine.BackupPauses;
 import io.stackctl.node.docker.engine.LocalEngine;
 import io.stackctl.node.engineapi.http.ApiPath;
+import io.stackctl.node.engineapi.http.ApiRequest;
 import io.stackctl.node.engineapi.http.ApiResponse;
 import io.stackctl.node.engineapi.swarm.SwarmEndpoints.Call;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -41,7 +41,7 @@ final class ContainerReads implements SwarmEndpoints.Group {
 
     /** A request that fails is forwarded unchanged, so that the client gets the engine's own error. */
     private ApiResponse read(ApiRequest request) throws ApiException {
- ApiPath path = request.path();
+        ApiPath path = request.path();
         Filters filters;
         try {
             filters = Filters.parseAnyKeys(path);
@@ -49,8 +49,10 @@ final class ContainerReads implements SwarmEndpoints.Group {
             return ApiResponse.Proxied.UNCHANGED;
         }
         var tasks = TaskFilter.of(isList(path) ? filters.get(TaskFilter.KEY) : List.of());
-        Set<String> hidden = isList(path) && TraefikView.appliesTo(request) ? new TraefikView(cluster).beginList() : Set.of();
- try { return read(path, filters.with(TaskFilter.KEY, List.of()), tasks, hidden);
+        Set<String> hidden =
+                isList(path) && TraefikView.appliesTo(request) ? new TraefikView(cluster).beginList() : Set.of();
+        try {
+            return read(path, filters.with(TaskFilter.KEY, List.of()), tasks, hidden);
         } catch (RuntimeFailure failed) {
             if (tasks.isPresent()) {
                 // A forwarded request might succeed, and list tasks as plain containers.
@@ -60,7 +62,8 @@ final class ContainerReads implements SwarmEndpoints.Group {
         }
     }
 
-    private ApiResponse read(ApiPath path, Filters filters, Optional<TaskFilter> tasks, Set<String> hiddenTasks) throws RuntimeFailure {
+    private ApiResponse read(ApiPath path, Filters filters, Optional<TaskFilter> tasks, Set<String> hiddenTasks)
+            throws RuntimeFailure {
         var networks = NetworkTranslation.of(cluster, engine);
         if (networks.mappings().isEmpty() && pauses.isEmpty() && tasks.isEmpty() && hiddenTasks.isEmpty()) {
             return ApiResponse.Proxied.UNCHANGED;
@@ -85,7 +88,9 @@ final class ContainerReads implements SwarmEndpoints.Group {
             query.put("all", "1");
         }
         var edited = engine.getAndEdit(path.version(), path.segments(), query, container -> {
-            if ((tasks.isPresent() && !tasks.get().matches(container)) || hiddenTasks.contains(container.path("Labels").path(Labels.TASK).asString(""))) {
+            if ((tasks.isPresent() && !tasks.get().matches(container))
+                    || hiddenTasks.contains(
+                            container.path("Labels").path(Labels.TASK).asString(""))) {
                 container.removeAll();
                 return;
             }

@@ -53,8 +53,9 @@ final class EventCalls implements SwarmEndpoints.Group {
             var sink = new SharedSink(client, new ReentrantLock());
             var copier = Thread.ofVirtual().name("engine-events").start(() -> copy(feed, sink));
             Optional<Thread> announcer = TraefikView.appliesTo(request)
- ? Optional.of(Thread.ofVirtual().name("traefik-events").start(() -> announce(sink))) : Optional.empty();
- try (feed) {
+                    ? Optional.of(Thread.ofVirtual().name("traefik-events").start(() -> announce(sink)))
+                    : Optional.empty();
+            try (feed) {
                 if (initial.isPresent()) {
                     replay(initial.get(), since, until, filters, sink);
                     if (!follow(initial.get(), until, filters, sink)) {
@@ -64,7 +65,7 @@ final class EventCalls implements SwarmEndpoints.Group {
                 copier.join();
             } finally {
                 copier.interrupt();
- announcer.ifPresent(Thread::interrupt);
+                announcer.ifPresent(Thread::interrupt);
             }
         });
     }

@@ -37,13 +37,14 @@ final class TraefikView {
         }
 
         /** {@code other} belongs to the same service. */
- private boolean givesWayTo(LocalTask other) {
+        private boolean givesWayTo(LocalTask other) {
             if (!other.canServe()) {
                 return false;
             }
             return desired.compareTo(Desired.SHUTDOWN) >= 0
                     ? workingSince.isPresent()
-                    : other.slot.equals(slot) && other.workingSince.orElseThrow().isBefore(workingSince.orElse(Instant.MAX));
+                    : other.slot.equals(slot)
+                            && other.workingSince.orElseThrow().isBefore(workingSince.orElse(Instant.MAX));
         }
     }
 
@@ -52,7 +53,9 @@ final class TraefikView {
     }
 
     static boolean appliesTo(ApiRequest request) {
-        return request.header("User-Agent").filter(agent -> agent.startsWith("Traefik ")).isPresent();
+        return request.header("User-Agent")
+                .filter(agent -> agent.startsWith("Traefik "))
+                .isPresent();
     }
 
     /** Returns the IDs of the tasks to leave out of one list of containers, and records that Traefik sees the others. */
@@ -60,7 +63,8 @@ final class TraefikView {
         List<TaskRunner> runners = cluster.taskRunners();
         Set<String> hidden = hiddenAmong(runners);
         runners.stream()
-                .filter(runner -> !hidden.contains(runner.instructions().assignment().key().task().value()))
+                .filter(runner -> !hidden.contains(
+                        runner.instructions().assignment().key().task().value()))
                 .forEach(runner -> runner.traefikRoute().markListed());
         return hidden;
     }
@@ -82,7 +86,8 @@ final class TraefikView {
     /** A task is hidden only in favor of one that can serve, so a service never loses its last task to this rule. */
     static Set<String> hidden(List<LocalTask> tasks) {
         return tasks.stream().collect(Collectors.groupingBy(task -> task.key().service())).values().stream()
-.flatMap(service -> service.stream().filter(task -> service.stream().anyMatch(task::givesWayTo)))
+                .flatMap(service ->
+                        service.stream().filter(task -> service.stream().anyMatch(task::givesWayTo)))
                 .map(task -> task.key().task().value())
                 .collect(Collectors.toSet());
     }
@@ -93,6 +98,7 @@ final class TraefikView {
 
     private static LocalTask localTask(TaskRunner runner) {
         TaskAssignment task = runner.instructions().assignment();
-        return new LocalTask(task.key(), task.slot(), task.desired(), runner.traefikRoute().workingSince());
+        return new LocalTask(
+                task.key(), task.slot(), task.desired(), runner.traefikRoute().workingSince());
     }
 }

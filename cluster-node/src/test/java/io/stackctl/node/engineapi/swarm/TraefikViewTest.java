@@ -38,14 +38,17 @@ class TraefikViewTest {
 
     @Test
     void aPredecessorThatHasFailedDoesNotHideItsReplacement() {
-        assertThat(hidden(task("old", 1, Desired.RUNNING, NOT_WORKING), task("new", 1, Desired.RUNNING, LATE))).containsExactly("old");
+        assertThat(hidden(task("old", 1, Desired.RUNNING, NOT_WORKING), task("new", 1, Desired.RUNNING, LATE)))
+                .containsExactly("old");
     }
 
     @Test
     void otherSlotsAndServicesAreIndependent() {
-        var foreign = new LocalTask(new TaskKey(new ServiceId("other"), new TaskId("foreign")), new Slot.Replica(1), Desired.RUNNING, LATE);
+        var foreign = new LocalTask(
+                new TaskKey(new ServiceId("other"), new TaskId("foreign")), new Slot.Replica(1), Desired.RUNNING, LATE);
 
-        assertThat(hidden(task("one", 1, Desired.RUNNING, EARLY), task("two", 2, Desired.RUNNING, LATE), foreign)).isEmpty();
+        assertThat(hidden(task("one", 1, Desired.RUNNING, EARLY), task("two", 2, Desired.RUNNING, LATE), foreign))
+                .isEmpty();
     }
 
     private static Set<String> hidden(LocalTask... tasks) {
@@ -53,6 +56,7 @@ class TraefikViewTest {
     }
 
     private static LocalTask task(String id, int slot, Desired desired, Optional<Instant> workingSince) {
-        return new LocalTask(new TaskKey(new ServiceId("web"), new TaskId(id)), new Slot.Replica(slot), desired, workingSince);
+        return new LocalTask(
+                new TaskKey(new ServiceId("web"), new TaskId(id)), new Slot.Replica(slot), desired, workingSince);
     }
 }
