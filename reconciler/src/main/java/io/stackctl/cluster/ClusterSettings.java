@@ -28,7 +28,7 @@ import java.util.TreeMap;
  * @param dataPathRange the range that gives each node an address, to which other nodes forward routing mesh traffic
  * @param wireguardPort the UDP port on which every node receives the traffic of encrypted networks; 0 for the default
  * @param waitsForVolumes whether a task waits for a lost or drained node that has its volume, instead of starting
- *     elsewhere with an empty one; false in a cluster that was created before volumes had locations
+ *     elsewhere with an empty one; also false, until its operator switches, in a preview's cluster that a 1.x release upgraded
  * @param rotatesLogs whether nodes limit the logs of new tasks for which nothing configures logging
  * @param cleansImages whether a node that is low on disk space removes the unused images that it pulled
  * @param backupLines separates this cluster's backups from those of its copies and of deleted volumes

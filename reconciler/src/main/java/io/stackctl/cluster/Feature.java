@@ -16,6 +16,8 @@ public enum Feature {
     TASK_HOLDS(14),
     /** A task records the ports of its predecessor, so that its agent can check its health as soon as they open. */
     PREDECESSOR_PORTS(14),
+    /** A client tells the leader that its rollback follows a deploy that changed nothing. */
+    REPORTED_REFUSALS(14),
     /** A stack records how many revisions it keeps. */
     HISTORY_LIMIT(14),
     /** A spec records that its file left the order or the failure action to the cluster. */

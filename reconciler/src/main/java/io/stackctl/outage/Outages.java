@@ -142,7 +142,7 @@ public final class Outages {
         outages.addAll(ofLostAddresses(old, Optional.of(next), Remedy.KEEP_ADDRESS));
         boolean stopsTasks = servingTasks(before, old).anyMatch(this::stopsServing);
         outages.addAll(PortOutages.of(old, next, stopsTasks));
-        if (stopsTasks) {
+        if (servingTasks(before, old).anyMatch(task -> stopsServing(task) && !history.outlastsTraefik(task))) {
             TraefikRouting.outage(old, next).ifPresent(outages::add);
         }
         return outages;

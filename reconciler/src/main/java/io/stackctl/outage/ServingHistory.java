@@ -9,11 +9,14 @@ import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackId;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskKey;
+import io.stackctl.rollout.TraefikDrain;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -24,6 +27,8 @@ public final class ServingHistory implements Consumer<ClusterState> {
 
     /** The task that served last time usually still does, which saves a search in almost every step. */
     private final Map<ServiceId, TaskKey> lastServing = new TreeMap<>();
+
+    private final Set<TaskKey> outlastingTraefik = new TreeSet<>();
 
     private Optional<StackId> stackId = Optional.empty();
     private ClusterState last = ClusterState.EMPTY;
@@ -47,10 +52,25 @@ public final class ServingHistory implements Consumer<ClusterState> {
             if (isServing(state, service)) {
                 serving.add(ServiceVersion.of(state, service));
             }
+            if (TraefikDrain.isRouted(state.spec(service))) {
+                state.tasks().of(service.id()).values().forEach(task -> recordDrain(state, task));
+            }
         }
         if (moments.isEmpty() || !moments.getLast().equals(serving)) {
             moments.add(serving);
         }
+    }
+
+    private void recordDrain(ClusterState state, Task task) {
+        if (task.serving() instanceof Serving.Draining draining
+                && draining.until().isAfter(state.at().plus(TraefikDrain.REFRESH))) {
+            outlastingTraefik.add(task.key());
+        }
+    }
+
+    /** Whether the task drains for long enough that Traefik drops it before it stops. */
+    boolean outlastsTraefik(Task task) {
+        return outlastingTraefik.contains(task.key());
     }
 
     ClusterState lastState() {

@@ -11,6 +11,7 @@ import io.stackctl.cluster.Task;
 import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.archive.ArchiveConfigs;
 import io.stackctl.volume.VolumeReasons;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -131,7 +132,7 @@ final class DataLosses {
             boolean renamed = mounts.volumes().stream().anyMatch(prunedVolumes::contains);
             if (!renamed) {
                 checkCreated(
-                        service.spec().name(),
+                        service.spec(),
                         mounts,
                         usedByService.getOrDefault(service.spec().name(), List.of()));
             }
@@ -280,7 +281,8 @@ final class DataLosses {
      * Checks a new service against the volumes of an earlier service of the same name. After {@code stackctl rm}, only
      * the claims in the volume records show which volumes that service used.
      */
-    private void checkCreated(String service, MountTable mounts, List<LocalVolume> usedBefore) {
+    private void checkCreated(ServiceSpec spec, MountTable mounts, List<LocalVolume> usedBefore) {
+        String service = spec.name();
         var usedNames = new TreeSet<String>();
         usedBefore.forEach(volume -> usedNames.add(volume.name()));
         for (LocalVolume volume : usedBefore) {
@@ -290,11 +292,24 @@ final class DataLosses {
                 continue;
             }
             for (String path : mounts.pathsInside(data.get())) {
-                if (areNewVolumes(mounts.at(path), usedNames)) {
+                if (areNewVolumes(mounts.at(path), usedNames) && !mayFollowDown(spec, data.get(), path)) {
                     add(service, Unreachable.hidden(data.get(), path), volume.nodes());
                 }
             }
         }
+    }
+
+    /**
+     * Whether the mount that hides a part of a bound directory may only seem new: {@code down --volumes} keeps the
+     * directory, and deletes a volume inside it together with its record.
+     */
+    private static boolean mayFollowDown(ServiceSpec spec, MountContent outer, String path) {
+        return isBoundDirectory(spec, outer.target()) && !isBoundDirectory(spec, path);
+    }
+
+    private static boolean isBoundDirectory(ServiceSpec spec, String path) {
+        return ArchiveConfigs.projectVolumes(spec.container()).stream()
+                .anyMatch(mount -> MountContent.normalize(mount.target()).equals(path));
     }
 
     /** The path is empty, because the volume's record does not show where it was mounted. */

@@ -46,7 +46,7 @@ final class DetachHazards {
                 .or(() -> live.flatMap(pruned -> renamedTo(pruned, data)));
         return heir.filter(spec -> live.isPresent()
                         ? finding.loss().kind() == DataLoss.Kind.HIDDEN || !keepsStorage(live.get(), spec, data)
-                        : !continuesEarlierService(spec, data) && !mayFollowDown(spec, finding.loss()))
+                        : !continuesEarlierService(spec, data))
                 .map(spec -> describe(spec, finding.loss()));
     }
 
@@ -118,22 +118,6 @@ final class DetachHazards {
                                 .get(mount.name())
                                 .flatMap(volume -> volume.claims().get(claim))
                                 .isPresent());
-    }
-
-    /**
-     * Whether the mount that hides a part of a bound directory may only seem new: {@code down --volumes} keeps the
-     * directory, and deletes a volume inside it together with its record.
-     */
-    private static boolean mayFollowDown(ServiceSpec spec, DataLosses.Unreachable loss) {
-        return loss.kind() == DataLoss.Kind.HIDDEN
-                && isBoundDirectory(spec, loss.data().target())
-                && !isBoundDirectory(spec, loss.path());
-    }
-
-    private static boolean isBoundDirectory(ServiceSpec spec, String path) {
-        return mountAt(spec, path)
-                .filter(mount -> mount instanceof MountSpec.Volume volume && ArchiveConfigs.isProjectVolume(volume))
-                .isPresent();
     }
 
     private Hazard describe(ServiceSpec spec, DataLosses.Unreachable loss) {

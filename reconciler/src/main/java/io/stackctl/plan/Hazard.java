@@ -23,7 +23,8 @@ public record Hazard(Kind kind, String subject, String harm, List<String> remedi
         TAKEOVER,
         EXPOSE,
         SECRET,
-        OVERLAP;
+        OVERLAP,
+        BACKUP;
 
         public String text() {
             return name().toLowerCase(Locale.ROOT);

@@ -34,6 +34,7 @@ final class Hazards {
         hazards.addAll(RepositoryTakeovers.hazards(draft));
         if (!goesBack) {
             hazards.addAll(InputHazards.of(draft));
+            hazards.addAll(BackupHazards.of(draft));
         }
         return hazards.stream().distinct().toList();
     }

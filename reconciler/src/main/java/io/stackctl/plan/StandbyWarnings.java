@@ -85,9 +85,8 @@ final class StandbyWarnings {
             }
         }
         if (!spec.mode().job() && spec.restart().condition() == Restart.Condition.NONE) {
-            texts.add(
-                    "service " + spec.name()
-                            + " is not restarted after a crash or a short reboot, despite its standby; give it a restart policy");
+            texts.add("service " + spec.name()
+                    + " is not restarted after a crash, despite its standby; give it a restart policy");
         }
     }
 }

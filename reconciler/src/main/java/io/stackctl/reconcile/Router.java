@@ -8,7 +8,9 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Task;
 import io.stackctl.rollout.PortReadiness;
+import io.stackctl.rollout.TraefikDrain;
 import io.stackctl.schedule.SlotTasks;
+import java.time.Duration;
 import java.time.Instant;
 
 /**
@@ -36,11 +38,11 @@ final class Router implements Stage {
                     draft.put(TaskShutdown.markOutOfService(task, end));
                 } else if (since.compareTo(draft.appliedEverywhere(service)) <= 0
                         || hasPassed(draft, service, deadline)) {
-                    drain(draft, service, task, end);
+                    drain(draft, service, slotTasks, task, end);
                 }
             }
             case Serving.Draining(var until, var end) -> {
-                Instant latest = draft.now().plus(draft.spec(service).timings().drain());
+                Instant latest = draft.now().plus(drainTime(draft, service, slotTasks, task));
                 if (unreachable(draft, task) || hasPassed(draft, service, until)) {
                     draft.put(TaskShutdown.markOutOfService(task, end));
                 } else if (latest.isBefore(until)) {
@@ -122,13 +124,17 @@ final class Router implements Stage {
         return false;
     }
 
-    private static void drain(TickDraft draft, Service service, Task task, Desired end) {
-        var until = draft.now().plus(draft.spec(service).timings().drain());
+    private static void drain(TickDraft draft, Service service, SlotTasks slotTasks, Task task, Desired end) {
+        var until = draft.now().plus(drainTime(draft, service, slotTasks, task));
         if (hasPassed(draft, service, until)) {
             draft.put(TaskShutdown.markOutOfService(task, end));
         } else {
             draft.put(new Change.PutTask(task.serving(new Serving.Draining(until, end))));
         }
+    }
+
+    private static Duration drainTime(TickDraft draft, Service service, SlotTasks slotTasks, Task task) {
+        return TraefikDrain.of(draft.spec(service), draft.spec(task), Replacement.hasServingTask(draft, slotTasks));
     }
 
     private static boolean unreachable(TickDraft draft, Task task) {

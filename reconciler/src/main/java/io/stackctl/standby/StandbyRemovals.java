@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 
-/** Warns of a change that removes a standby. A client that does not know the key makes one without being asked to. */
+/** Warns of a change that removes a standby.  */
 public final class StandbyRemovals {
     private StandbyRemovals() {}
 
@@ -32,8 +32,8 @@ public final class StandbyRemovals {
         for (StandbyGroup group : groups) {
             group.names().stream()
                     .filter(names::contains)
-                    .forEach(name -> texts.add("volume " + name
-                            + " loses its standby; to keep it, deploy with x-standby, which Docker's CLI ignores"));
+                    .forEach(name ->
+                            texts.add("volume " + name + " loses its standby; to keep it, deploy with x-standby"));
         }
         return texts;
     }

@@ -22,12 +22,19 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Warns of a change that ends a backup or a dump, or that shortens its retention. */
+/** Finds the changes that end a backup or a dump, or that shorten its retention. */
 public final class BackupRemovals {
-    private static final String REMEDY = "; to keep it, deploy with its x-backup, which Docker's CLI ignores";
+    private static final String REMEDY = "; to keep it, deploy with its x-backup";
+
+    /**
+     * A volume, mount or dump that loses its policy.
+     *
+     * @param name {@code VOLUME}, {@code SERVICE:TARGET} or {@code SERVICE:dump}
+     */
+    public record Omission(String name, String harm) {}
 
     /** The stack is part of the identity, because one stack's labels do not protect another stack's volume. */
-    private record Subject(String stack, String text, boolean isDump) {
+    private record Subject(String stack, String name, String text, boolean isDump) {
         static final Comparator<Subject> ORDER =
                 Comparator.comparing(Subject::stack).thenComparing(Subject::text);
     }
@@ -46,6 +53,42 @@ public final class BackupRemovals {
                         after, subject, PolicyLabel.policies(labels), remaining.getOrDefault(subject, List.of()))
                 .ifPresent(loss -> texts.add(subject.text() + " " + loss)));
         return texts;
+    }
+
+    /**
+     * Returns what is still in use after the changes, but has no backup label anymore. {@code x-backup: false} is no
+     * omission, and neither is the removal of a policy that had no repository to write to.
+     */
+    public static List<Omission> omissions(ClusterState before, List<Change> changes) {
+        var changed = labels(before, changes.stream().flatMap(change -> replacedService(before, change).stream()));
+        if (changed.isEmpty()) {
+            return List.of();
+        }
+        ClusterState after = before.with(changes);
+        changed.keySet().removeAll(labels(after, after.services().values()).keySet());
+        changed.values()
+                .removeIf(labels ->
+                        repositories(after, PolicyLabel.policies(labels)).isEmpty());
+        if (changed.isEmpty()) {
+            return List.of();
+        }
+        return specs(after, after.services().values())
+                .flatMap(BackupRemovals::subjects)
+                .filter(subject -> changed.containsKey(subject))
+                .distinct()
+                .sorted(Subject.ORDER)
+                .map(subject -> new Omission(subject.name(), harm(after, subject)))
+                .toList();
+    }
+
+    private static String harm(ClusterState state, Subject subject) {
+        if (subject.isDump()) {
+            return subject.text() + " would no longer be taken";
+        }
+        return subject.text() + " would lose its backup policy"
+                + (hasDefaultSchedule(state)
+                        ? "; after a week, the default retention may delete backups that the policy keeps"
+                        : ", and no longer be backed up");
     }
 
     private static Optional<Service> replacedService(ClusterState before, Change change) {
@@ -115,10 +158,13 @@ public final class BackupRemovals {
 
     private static SortedMap<Subject, List<PolicyLabel>> labels(ClusterState state, Stream<Service> services) {
         var labels = new TreeMap<Subject, List<PolicyLabel>>(Subject.ORDER);
-        services.filter(service -> !service.removing())
-                .flatMap(service -> state.specs().get(service.spec()).stream())
-                .forEach(spec -> addLabels(spec, labels));
+        specs(state, services).forEach(spec -> addLabels(spec, labels));
         return labels;
+    }
+
+    private static Stream<ServiceSpec> specs(ClusterState state, Stream<Service> services) {
+        return services.filter(service -> !service.removing())
+                .flatMap(service -> state.specs().get(service.spec()).stream());
     }
 
     private static void addLabels(ServiceSpec spec, SortedMap<Subject, List<PolicyLabel>> labels) {
@@ -126,21 +172,33 @@ public final class BackupRemovals {
         if (!settings.hasLabels()) {
             return;
         }
-        String stack = Namespace.of(spec).orElse("");
-        settings.dump()
-                .ifPresent(label ->
-                        labels.put(new Subject(stack, "the dump of service " + spec.name(), true), List.of(label)));
+        settings.dump().ifPresent(label -> labels.put(dump(spec), List.of(label)));
         for (MountSpec mount : AnonymousVolumes.mounts(spec)) {
-            var subject = new Subject(stack, describe(spec, mount), false);
             settings.labelOf(mount)
-                    .ifPresent(label -> labels.computeIfAbsent(subject, _ -> new ArrayList<>())
+                    .ifPresent(label -> labels.computeIfAbsent(subject(spec, mount), _ -> new ArrayList<>())
                             .add(label));
         }
     }
 
-    private static String describe(ServiceSpec spec, MountSpec mount) {
+    /** Everything of the service that can have a policy. */
+    private static Stream<Subject> subjects(ServiceSpec spec) {
+        return Stream.concat(
+                Stream.of(dump(spec)), AnonymousVolumes.mounts(spec).stream().map(mount -> subject(spec, mount)));
+    }
+
+    private static Subject dump(ServiceSpec spec) {
+        return new Subject(
+                Namespace.of(spec).orElse(""), spec.name() + ":dump", "the dump of service " + spec.name(), true);
+    }
+
+    private static Subject subject(ServiceSpec spec, MountSpec mount) {
+        String stack = Namespace.of(spec).orElse("");
         Optional<String> name = mount instanceof MountSpec.Volume volume ? volume.name() : Optional.empty();
-        return name.map(found -> "volume " + found)
-                .orElseGet(() -> "the mount " + mount.target() + " of service " + spec.name());
+        return name.map(found -> new Subject(stack, found, "volume " + found, false))
+                .orElseGet(() -> new Subject(
+                        stack,
+                        spec.name() + ":" + mount.target(),
+                        "the mount " + mount.target() + " of service " + spec.name(),
+                        false));
     }
 }

@@ -10,6 +10,7 @@ import io.stackctl.spec.Mode;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.StackSpec;
+import io.stackctl.spec.project.SourceLabel;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -128,6 +129,19 @@ class DataLossesTest {
                 .singleElement()
                 .asString()
                 .startsWith("demo_db:/data/uploads: a new mount hides");
+    }
+
+    @Test
+    void aVolumeInsideABoundDirectoryReturnsWithoutANoteAfterItsDeletion() {
+        deploys.change(new Change.PutVolume(located("code").with(new LocalVolume.Claim("demo_web", 1), NODE)));
+        var code = volume("code", "/app", "", Map.of(SourceLabel.LABEL, "."));
+
+        assertThat(losses(stack(service("web", code, volume("modules", "/app/node_modules")))))
+                .isEmpty();
+        assertThat(losses(stack(service("web", code, volume("db", "/app/db", "", Map.of(SourceLabel.LABEL, "./db"))))))
+                .singleElement()
+                .asString()
+                .contains("a new mount hides");
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.stackctl.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cluster.Grant;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
@@ -123,6 +124,56 @@ class UndoTest {
 
         run(0, "rollback --to 1 shop");
         assertThat(web().image()).isEqualTo("app:1");
+    }
+
+    @Test
+    void aRollbackAfterADeployThatTheLeaderNeverSawChangesNothing() throws IOException {
+        run(0, deploy("app:2", "first"));
+        failToReachTheCluster();
+
+        assertThat(runWithCache(0, "rollback shop")).contains("was refused", "stackctl rollback --to 1 shop");
+        assertThat(current().number()).isEqualTo(2);
+
+        runWithCache(0, deploy("app:2", "first"));
+        runWithCache(0, "rollback shop");
+        assertThat(web().image()).isEqualTo("app:1");
+    }
+
+    @Test
+    void aLaterReleaseFromAnotherComputerEndsTheLocalRecord() throws IOException {
+        failToReachTheCluster();
+        run(0, deploy("app:2", "first"));
+
+        runWithCache(0, "rollback shop");
+        assertThat(web().image()).isEqualTo("app:1");
+    }
+
+    @Test
+    void aRollbackAfterADeployThatCouldNotReadItsNameChangesNothing() throws IOException {
+        run(0, deploy("app:2", "first"));
+        runWithCache(1, "deploy --project -c " + Files.writeString(directory.resolve("broken.yml"), "name: [shop"));
+
+        assertThat(runWithCache(0, "rollback shop")).contains("was refused");
+        assertThat(current().number()).isEqualTo(2);
+    }
+
+    private void failToReachTheCluster() throws IOException {
+        var run = CliRun.run(
+                cacheVariables(),
+                "",
+                _ -> {
+                    throw new ClusterException(ClusterException.Reason.UNREACHABLE, "no route", List.of());
+                },
+                deploy("app:3", "first").split(" ", -1));
+        assertThat(run.err()).contains("no route");
+    }
+
+    private Map<String, String> cacheVariables() {
+        return Map.of("XDG_CACHE_HOME", directory.resolve("cache").toString());
+    }
+
+    private String runWithCache(int code, String command) {
+        return run(code, cacheVariables(), command);
     }
 
     @Test
@@ -290,7 +341,11 @@ class UndoTest {
     }
 
     private String run(int code, String command) {
-        var run = ProcessRun.with(cluster, Map.of(), command.split(" ", -1));
+        return run(code, Map.of(), command);
+    }
+
+    private String run(int code, Map<String, String> variables, String command) {
+        var run = ProcessRun.with(cluster, variables, command.split(" ", -1));
         assertThat(run.code()).as("%s: %s", command, run).isEqualTo(code);
         return run.out() + run.err();
     }

@@ -111,17 +111,27 @@ class AccessRemediesTest {
     }
 
     @Test
-    void aRuleThatMakesEveryBranchAnAdminIsAHazard() {
+    void aRuleThatTrustsEveryBranchIsAHazard() {
         String add = "swarm trust add wide --provider github --repository-id 42 --issuer http://127.0.0.1:1 --role ";
-        for (String wide :
-                List.of("admin", "admin --ref refs/*", "admin --ref refs/heads/*", "admin --environment prod")) {
+        for (String wide : List.of(
+                "admin",
+                "admin --ref refs/*",
+                "admin --ref refs/heads/*",
+                "admin --environment prod",
+                "deploy --stack shop",
+                "deploy --stack *",
+                "deploy --stack pr-* --stack shop")) {
             assertThat(manager.refused(add + wide)).contains("--accept expose:trust/wide");
         }
         for (String intended : List.of(
                 "admin --accept expose:trust/wide",
                 "admin --ref refs/heads/main",
                 "admin --ref refs/tags/*",
-                "deploy --stack pr-*")) {
+                "deploy --stack pr-*",
+                "deploy --stack shop --accept expose:trust/wide",
+                "deploy --stack shop --ref refs/heads/*",
+                "deploy --stack shop --environment prod",
+                "view --stack shop")) {
             manager.good(add + intended);
             manager.good("swarm trust rm wide");
         }
@@ -214,8 +224,8 @@ class AccessRemediesTest {
     void aCiJobIsLetIn() throws Exception {
         try (var issuer = new LoopbackIssuer()) {
             String login = "swarm trust login";
-            String rule =
-                    "hub --provider github --role deploy --stack shop --issuer " + issuer.url() + " --repository-id ";
+            String rule = "hub --provider github --role deploy --stack shop --accept expose:trust/hub --issuer "
+                    + issuer.url() + " --repository-id ";
             client.environment.putAll(issuer.githubRunner(Map.of()));
             nextCertificate();
             for (String wrong : List.of("abc", "sha256:" + "0".repeat(64))) {

@@ -22,8 +22,9 @@ class AuditLogTest {
     void changesAndRefusalsAreLoggedWithTheirCaller() throws Exception {
         try (var issuer = new LoopbackIssuer();
                 var manager = Installation.founded(root, "unix://" + root.resolve("no-engine.sock"))) {
-            var rule = "swarm trust add hub --provider github --repository-id 42 --role deploy --stack shop --issuer "
-                    + issuer.url();
+            var rule =
+                    "swarm trust add hub --provider github --repository-id 42 --role deploy --stack shop --ref refs/heads/main --issuer "
+                            + issuer.url();
             assertThat(manager.query(rule.split(" ", -1)).all()).startsWith("exit code 0");
             var job = new HashMap<>(issuer.githubRunner(Map.of()));
             job.put("STACKCTL_CONFIG", root.resolve("config").toString());

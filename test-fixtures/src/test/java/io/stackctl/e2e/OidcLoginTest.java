@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Tag;
@@ -153,7 +154,14 @@ class OidcLoginTest {
                     + " --repository-id 42 --ref refs/heads/main --stack shop ";
             assertThat(manager.query((add + "loose --role deploy").split(" ", -1))
                             .all())
-                    .contains("exit code 0", "Warning: without --event", "Warning: without --workflow");
+                    .contains("exit code 0", "Warning: without --workflow")
+                    .doesNotContain("without --event");
+            for (String event : List.of("issue_comment", "workflow_run")) {
+                assertRefused(manager, issuer.githubRunner(Map.of("event_name", event)), "event " + event);
+            }
+            assertThat(manager.query((add.replace("github", "gitlab") + "lab --role deploy").split(" ", -1))
+                            .all())
+                    .contains("exit code 0", "Warning: without --event");
             assertThat(manager.query((add + "review --role view").split(" ", -1))
                             .all())
                     .startsWith("exit code 0")
@@ -166,11 +174,12 @@ class OidcLoginTest {
                             .err())
                     .contains("outsiders can trigger issue_comment");
             assertThat(manager.query("doctor").out())
-                    .containsPattern("warn +trust rule loose +without --event")
+                    .containsPattern("warn +trust rule loose +without --workflow")
+                    .containsPattern("warn +trust rule lab +without --event")
                     .contains("trust rule bot")
                     .doesNotContain("rule strict", "rule review");
 
-            manager.good("swarm", "trust", "rm", "loose", "review", "bot");
+            manager.good("swarm", "trust", "rm", "loose", "lab", "review", "bot");
             assertThat(manager.good("swarm", "trust", "ls", "--format", "{{.Events}} {{.Workflow}}"))
                     .isEqualTo("push,schedule .github/workflows/deploy.yml");
             assertRefused(manager, issuer.githubRunner(Map.of("event_name", "workflow_run")), "event workflow_run");

@@ -36,7 +36,7 @@ class PreviousReleaseTest {
             ManagersTest.awaitManagers(first, 1, 2);
             var rule = "swarm trust add --provider github --repository-id 42 --role deploy --stack shop --issuer "
                     + issuer.url();
-            var strict = (rule + " strict --event push").split(" ", -1);
+            var strict = (rule + " strict --event push --ref refs/heads/main").split(" ", -1);
             Await.until(
                     "the rule is added",
                     LIMIT,

@@ -6,6 +6,7 @@ import io.stackctl.fixtures.Await;
 import io.stackctl.fixtures.Commands;
 import io.stackctl.fixtures.engine.TestImages;
 import io.stackctl.node.backup.restic.TestRepository;
+import io.stackctl.spec.Defaults;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -144,15 +145,15 @@ class TraefikTest {
     }
 
     @Test
-    void withoutLbswarmADrainLongerThanThePollIntervalLosesNoRequest() throws IOException {
-        deployBackend("drained", false, "30s");
+    void withoutLbswarmTheDefaultDrainLosesNoRequest() throws IOException {
+        deployBackend("drained", false, Defaults.DRAIN.toSeconds() + "s");
         awaitRoute("drained.example.com");
 
         assertThat(statusesWhileUpdating("drained.example.com", "drained_web")).containsOnly(OK);
         manager.good("service", "rm", "drained_web");
     }
 
-    /** Why requests fail by default. A second Traefik, from the HTTP sample, polls too rarely to notice the update. */
+    /** Why a short drain fails requests. A second Traefik, from the HTTP sample, polls too rarely to notice the update. */
     @Test
     void withoutLbswarmItUsesStoppedTasksUntilItsNextPoll() throws IOException {
         var sample = Files.readString(SAMPLES.resolve("docker-compose.yml"))
@@ -164,7 +165,7 @@ class TraefikTest {
                 manager.write("slow.yml", sample).toString(),
                 "-c",
                 manager.host().directory().resolve("local.yml").toString());
-        cluster.deployed(manager, "direct", backend("direct", "traefik.swarm.lbswarm=false", "1s"));
+        cluster.deployed(manager, "direct", backend("direct", "traefik.swarm.lbswarm=false", "2s"));
         manager.good(Stream.of(List.of("deploy", "--resolve-image", "never"), files, List.of("slow"))
                 .flatMap(List::stream)
                 .toArray(String[]::new));

@@ -334,8 +334,8 @@ class VolumeRemediesTest {
     void aVolumeIsGivenUpWithoutConsentOnlyWhileItIsEmpty() throws IOException {
         a.good(database(on("b")));
         String renamed = deployment(service("db", "logs:/data", on("b")));
-        assertThat(a.good(renamed.replaceFirst("deploy", "diff"))).doesNotContain("detach:");
-        a.good(renamed);
+        assertThat(a.good(renamed.replaceFirst("deploy", "diff"))).doesNotContain("detach:", "can no longer reach");
+        assertThat(a.good(renamed)).doesNotContain("can no longer reach");
         a.good("service update --mount-rm /data " + db);
 
         a.good(database(on("b")));

@@ -227,6 +227,7 @@ public final class ClusterClient implements AutoCloseable {
                 .setName(stack)
                 .setAllowPending(options.allowPending())
                 .setKeepSecrets(options.keepSecrets())
+                .setFollowsRefusal(options.followsRefusal())
                 .addAllAccept(options.accepted())
                 .setAuthor(author)
                 .setMessage(message);

@@ -1,9 +1,9 @@
 package io.stackctl.cli.image;
 
+import io.stackctl.cli.framework.CacheDirectory;
 import io.stackctl.wire.ImageConfig;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.LinkedHashMap;
@@ -25,25 +25,8 @@ final class DigestCache {
     private final SequencedMap<String, String> entries = new LinkedHashMap<>();
 
     DigestCache(Map<String, String> environment) {
-        this.file = directory(environment).map(directory -> directory.resolve("stackctl/image-digests"));
+        this.file = CacheDirectory.of(environment).map(directory -> directory.resolve("image-digests"));
         file.ifPresent(this::read);
-    }
-
-    /** Empty if the home belongs to another user, as it may under sudo. */
-    private static Optional<Path> directory(Map<String, String> environment) {
-        var configured = environment.getOrDefault("XDG_CACHE_HOME", "");
-        var home = environment.getOrDefault("HOME", "");
-        try {
-            if (configured.startsWith("/")) {
-                return Optional.of(Path.of(configured));
-            }
-            return home.startsWith("/")
-                            && Files.getOwner(Path.of(home)).getName().equals(System.getProperty("user.name"))
-                    ? Optional.of(Path.of(home, ".cache"))
-                    : Optional.empty();
-        } catch (IOException | InvalidPathException _) {
-            return Optional.empty();
-        }
     }
 
     private void read(Path path) {

@@ -2,6 +2,9 @@ package io.stackctl.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stackctl.cluster.BackupRepository;
+import io.stackctl.cluster.Bytes;
+import io.stackctl.cluster.Change;
 import io.stackctl.cluster.Node;
 import io.stackctl.compose.ComposeDialect;
 import io.stackctl.fixtures.NodeBuilder;
@@ -44,6 +47,10 @@ class DataHazardsTest {
               slot: {name: "shop_slot-{{.Task.Slot}}"}
               nfs: &nfs {driver_opts: {type: nfs, device: ":/export"}}
               nfs2: *nfs
+              saved: {name: shop_data, x-backup: {schedule: "@daily"}}
+              excluded: {name: shop_data, x-backup: false}
+            x-saved: &saved {image: good, volumes: ["saved:/data"]}
+            x-dump: &dump {schedule: "@daily", command: [dump]}
             """;
     private static final String DB = "db: *db";
 
@@ -182,6 +189,34 @@ class DataHazardsTest {
 
         assertThat(hazards(request(scaled).setRenewAnonymousVolumes(true))).isEmpty();
         assertThat(tokens(scaled.replace(", /anonymous", ""))).hasSize(3).contains("detach:shop_db.1.anonymous");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            db: *saved | db: *db                                          | backup:shop_data
+            db: *saved | db: {<<: *db, x-pre-deploy: [migrate]}           | backup:shop_data
+            db: *saved | db: {image: good, volumes: ["excluded:/data"]}   |
+            db: *saved | pg: *saved                                       |
+            db: *saved | web: {image: good}                               |
+            db: *saved | db: {image: good}                                | detach:shop_data
+            db: {image: good, volumes: ["excluded:/data"]} | db: *db      |
+            db: {image: good, x-backup: *dump} | db: {image: good}        | backup:shop_db:dump
+            db: {image: good, x-backup: *dump} | web: {image: good}       |
+            db: {image: good, x-backup: *dump} | db: {image: good, x-backup: {schedule: "@weekly", command: [a]}} |
+            """)
+    void anOmittedBackupPolicyIsAHazardWhileItsDataIsInUse(String before, String after, @Nullable String token) {
+        deploy(before);
+        assertThat(tokens(after)).as("without a repository").noneMatch(found -> found.startsWith("backup:"));
+        world.leader.request(new Change.PutBackupRepository(new BackupRepository(
+                "nas", "nas", "/nas", Bytes.of(new byte[0]), BackupRepository.Mode.READ_WRITE, Optional.empty())));
+        world.settle(Duration.ofSeconds(5));
+
+        assertThat(tokens(after)).isEqualTo(token == null ? List.of() : List.of(token));
+        assertThat(handlers.query(read(request(after).addAllAccept(tokens(after)))))
+                .as(handlers.refusal())
+                .isPresent();
+        world.settle(Duration.ofSeconds(90));
+        assertThat(tokens(after)).isEmpty();
     }
 
     private void addNode(String name) {

@@ -7,6 +7,7 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Service;
+import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Status;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.ListeningPorts;
@@ -23,6 +24,7 @@ import io.stackctl.plan.StackPlan;
 import io.stackctl.plan.StackPlanner;
 import io.stackctl.rehearsal.Rehearsal;
 import io.stackctl.rehearsal.RehearsedPlan;
+import io.stackctl.spec.Defaults;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.MountSpec;
@@ -50,6 +52,7 @@ class OutagesTest {
 
     private ClusterState state = oneNode();
     private int ids;
+    private Duration longestDrain = Duration.ZERO;
 
     @Test
     void aSingleReplicaIsDownUnlessItStartsFirst() {
@@ -190,6 +193,26 @@ class OutagesTest {
     }
 
     @Test
+    void theDefaultDrainOutlastsTraefiksRefreshOnceTheReplacementServes() {
+        SpecBuilder web = web().replicas(2).timings(Defaults.DRAIN, Defaults.PROGRESS_DEADLINE);
+        assertThat(newImage(web, spec -> labeled(spec, ROUTED)))
+                .singleElement()
+                .asString()
+                .contains("Traefik");
+
+        assertThat(newImage(web.update(START_FIRST), spec -> labeled(spec, ROUTED)))
+                .isEmpty();
+        assertThat(longestDrain).isBetween(Duration.ofSeconds(19), Duration.ofSeconds(20));
+        assertThat(deploy(labeled(web.image("web:3").build(), ROUTED, LBSWARM))).isEmpty();
+        assertThat(longestDrain).isBetween(Duration.ofSeconds(19), Duration.ofSeconds(20));
+
+        assertThat(deploy(labeled(web.image("web:4").build(), ROUTED, LBSWARM))).isEmpty();
+        assertThat(longestDrain).isLessThanOrEqualTo(Defaults.DRAIN);
+        assertThat(newImage(web)).isEmpty();
+        assertThat(longestDrain).isLessThanOrEqualTo(Defaults.DRAIN);
+    }
+
+    @Test
     void anUnfinishedRehearsalIsNotChecked() {
         deploy(web().build());
         assertThat(rehearse(1, web().image("web:2").build())).isEqualTo(Downtime.UNKNOWN);
@@ -233,6 +256,18 @@ class OutagesTest {
         RehearsedPlan rehearsed = RehearsedPlan.of(state, plan, workLimit, history.andThen(states::add));
         Downtime downtime =
                 Outages.of(state, plan, history, rehearsed.forecast().extent(), _ -> {});
+        longestDrain = states.stream()
+                .flatMap(step -> step.tasks()
+                        .values()
+                        .filter(task -> state.tasks()
+                                .get(task.key())
+                                .filter(old -> old.serving() instanceof Serving.InRotation)
+                                .isPresent())
+                        .map(task -> task.serving() instanceof Serving.Draining draining
+                                ? Duration.between(step.at(), draining.until())
+                                : Duration.ZERO))
+                .max(Duration::compareTo)
+                .orElse(Duration.ZERO);
         state = states.getLast();
         return downtime;
     }

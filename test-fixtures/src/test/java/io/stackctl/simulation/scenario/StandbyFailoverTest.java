@@ -683,7 +683,6 @@ class StandbyFailoverTest {
         assertThat(running()).containsExactly(standby);
     }
 
-    /** Docker's CLI ignores the key, so it removes it without being asked. */
     @Test
     void aChangeThatRemovesTheStandbySaysSo() {
         steps.deploy(AUTO);

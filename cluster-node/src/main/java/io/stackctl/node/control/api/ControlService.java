@@ -230,7 +230,7 @@ public final class ControlService extends ControlGrpc.ControlImplBase {
                             message.getAllowPending(),
                             message.getKeepSecrets(),
                             message.getAcceptList(),
-                            refusals.isRecent(client(), message.getName())));
+                            message.getFollowsRefusal() || refusals.isRecent(client(), message.getName())));
             var stacks = List.of(message.getName());
             StackRequests.Deployed begun;
             try (var _ = lockForWrite(

@@ -55,8 +55,7 @@ final class DataPathWarning {
         boolean single = nodes.size() == 1;
         return "containers on " + (single ? "node " : "nodes ") + String.join(", ", nodes)
                 + " cannot reach containers on other nodes, and tasks on network " + network
-                + " may be scheduled there. Possible causes: " + (single ? "the node runs" : "the nodes run")
-                + " an older daemon; the host lacks iproute2, nftables or kernel VXLAN support; or the "
+                + " may be scheduled there. Possible causes: the host lacks iproute2, nftables or kernel VXLAN support, or the "
                 + "advertised address is a host name or an IPv6 address (set an IPv4 address with swarm join "
                 + "--data-path-addr). To keep services on one node, use a placement constraint such as "
                 + "node.hostname == NAME";

@@ -19,7 +19,7 @@ public interface VolumeSurvey {
     List<String> checkOtherWriters(List<ServiceSpec> services) throws StatusException;
 
     /**
-     * Omits the data loss warnings for discarded anonymous volumes that are empty. {@code before} is the cluster state
+     * Omits the data loss warnings for volumes that are empty. {@code before} is the cluster state
      * before the plan is applied.
      */
     List<DataLossMessage> withoutEmptyVolumes(List<DataLossMessage> losses, ClusterState before);

@@ -13,17 +13,24 @@ import java.util.Optional;
  * never decreases.
  */
 public final class LogFormatSelector {
+    /** The first format in which an operator could choose whether tasks wait for their volumes. */
+    private static final int VOLUME_LOCATIONS_FORMAT = 7;
+
     private LogFormatSelector() {}
 
     /**
      * Returns the change that raises the format to the minimum, which must precede every other change. This manager was
-     * elected by a majority that reads that format, whatever their stored descriptions say.
+     * elected by a majority that reads that format, whatever their stored descriptions say. A cluster whose operator
+     * could not yet choose empty volumes gets the default, which is to wait for the data.
      */
     static List<Change> raiseToMinimum(ClusterState state) {
         var settings = state.settings();
-        return settings.id().isEmpty() || settings.format() >= Feature.MINIMUM_FORMAT
-                ? List.of()
-                : List.of(new Change.PutSettings(settings.withFormat(Feature.MINIMUM_FORMAT)));
+        if (settings.id().isEmpty() || settings.format() >= Feature.MINIMUM_FORMAT) {
+            return List.of();
+        }
+        boolean waits = settings.waitsForVolumes() || settings.format() < VOLUME_LOCATIONS_FORMAT;
+        return List.of(new Change.PutSettings(
+                settings.withFormat(Feature.MINIMUM_FORMAT).waitingForVolumes(waits)));
     }
 
     /** Returns the change that raises the format, if every manager can read a higher format than the current one. */

@@ -122,11 +122,12 @@ final class ServiceWrites implements SwarmEndpoints.Group {
         } else {
             var running = state.spec(service);
             var submitted = new RequestObject("ServiceSpec", body);
-            var spec = read(submitted, running, state);
-            rejectNameOrModeChange(service, running.mode(), spec);
+            var sent = read(submitted, running, state);
+            rejectNameOrModeChange(service, running.mode(), sent);
             var stack = isFromComposeFile(submitted, running, state)
-                    ? StackLabel.of(spec.labels())
+                    ? StackLabel.of(sent.labels())
                     : Optional.<String>empty();
+            var spec = stack.isPresent() ? ProtectionLabels.keep(running, sent) : sent;
             // A stopped service is reported with 0 replicas, and clients send that value back with their update.
             boolean staysStopped =
                     service.stopped() && stack.isEmpty() && spec.mode().equals(new Mode.Replicated(0));

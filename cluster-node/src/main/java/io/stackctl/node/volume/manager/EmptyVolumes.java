@@ -26,6 +26,22 @@ final class EmptyVolumes {
      * applied. A volume that no node reports counts as not empty.
      */
     static List<DataLossMessage> without(List<DataLossMessage> losses, ClusterState state, VolumeNodes nodes) {
+        List<String> kept = losses.stream()
+                .filter(loss -> !isDiscarded(loss))
+                .map(DataLossMessage::getVolume)
+                .toList();
+        Set<String> empty = among(kept, state, nodes);
+        return withoutEmptyDiscarded(losses, state, nodes).stream()
+                .filter(loss -> isDiscarded(loss) || !empty.contains(loss.getVolume()))
+                .toList();
+    }
+
+    private static boolean isDiscarded(DataLossMessage loss) {
+        return loss.getKind().equals(DataLoss.Kind.DISCARDED.text());
+    }
+
+    private static List<DataLossMessage> withoutEmptyDiscarded(
+            List<DataLossMessage> losses, ClusterState state, VolumeNodes nodes) {
         var names = losses.stream()
                 .flatMap(loss -> copies(state, loss).stream())
                 .map(Copy::name)
@@ -81,7 +97,7 @@ final class EmptyVolumes {
     }
 
     private static List<Copy> copies(ClusterState state, DataLossMessage loss) {
-        if (!loss.getKind().equals(DataLoss.Kind.DISCARDED.text())) {
+        if (!isDiscarded(loss)) {
             return List.of();
         }
         return state.services()

@@ -85,6 +85,17 @@ class LogFormatSelectorTest {
                 .isEqualTo(expected);
     }
 
+    @ParameterizedTest
+    @CsvSource({"5, true", "6, true", "7, false", "12, false"})
+    void tasksWaitForTheirVolumesUnlessTheOperatorMayHaveChosenOtherwise(int written, boolean waits) {
+        var before = state(written, "14", 14);
+
+        assertThat(before.with(LogFormatSelector.raiseToMinimum(before))
+                        .settings()
+                        .waitsForVolumes())
+                .isEqualTo(waits);
+    }
+
     @Test
     void beforeThereIsAClusterNothingIsDecided() {
         assertThat(LogFormatSelector.raiseToMinimum(ClusterState.EMPTY)).isEmpty();

@@ -196,9 +196,13 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand, G
 
     @Override
     public boolean defaultToProjectStack() throws CommandException {
-        var project = input.projectName(context);
-        project.ifPresent(name -> stack = name);
-        return project.isPresent();
+        Optional<String> project = Optional.empty();
+        try {
+            project = input.projectName(context);
+            return project.isPresent();
+        } finally {
+            project.ifPresentOrElse(name -> stack = name, new FailedDeploys(context)::rememberUnnamed);
+        }
     }
 
     @Override
@@ -207,8 +211,11 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand, G
         try {
             return deploy();
         } catch (CommandException | ClusterException failure) {
-            if (!submitted && !isUnreachable(failure)) {
-                RefusalNote.send(context, stack);
+            if (!submitted) {
+                new FailedDeploys(context).remember(stack);
+                if (!isUnreachable(failure)) {
+                    RefusalNote.send(context, stack);
+                }
             }
             throw failure;
         }
@@ -384,7 +391,9 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand, G
                 + stack + "'";
         try (var _ = onInterrupt(printer, notice)) {
             submitted = true;
-            return client.deploy(request, lock);
+            DeployResult deployed = client.deploy(request, lock);
+            new FailedDeploys(context).forget(stack);
+            return deployed;
         } catch (ClusterException failure) {
             submitted = failure.reason() == ClusterException.Reason.TRY_AGAIN
                     || failure.reason() == ClusterException.Reason.TIMEOUT;

@@ -1,6 +1,7 @@
 package io.stackctl.cli.commands.stack;
 
 import io.stackctl.cli.client.ClusterClient;
+import io.stackctl.cli.client.ManagerFormats;
 import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.compose.LocalProject;
 import io.stackctl.cli.compose.StackInput;
@@ -11,11 +12,14 @@ import io.stackctl.cli.framework.GroupedOptions;
 import io.stackctl.cli.framework.ProjectCommand;
 import io.stackctl.cli.framework.StackNames;
 import io.stackctl.cli.wait.WaitOptions;
+import io.stackctl.cluster.Feature;
 import io.stackctl.cluster.Stack;
+import io.stackctl.cluster.StackRevision;
 import io.stackctl.plan.RollbackOptions;
 import io.stackctl.release.RollbackIntent;
 import io.stackctl.release.Rollbacks;
 import io.stackctl.wire.LockHolder;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -92,8 +96,12 @@ public final class RollbackCommand implements Callable<Integer>, ProjectCommand,
             throw CommandException.error("--to must be a revision number, as shown by stackctl history");
         }
         try (var client = context.connect()) {
-            RollbackIntent intent = intent(client);
-            var options = new RollbackOptions(allowPending, keepSecrets, accept.given(), /* followsRefusal= */ false);
+            // This comes before the wait for the lock, because its holder may roll back or deploy meanwhile.
+            Optional<StackRevision> seen =
+                    targetRevision > 0 ? Optional.empty() : client.stack(stack).flatMap(Stack::current);
+            RollbackIntent intent = intent(seen);
+            var options =
+                    new RollbackOptions(allowPending, keepSecrets, accept.given(), followsFailedDeploy(client, seen));
             return new RollbackRun(context, wait, lockOption, stack, LockHolder.ROLLBACK)
                     .run(
                             client,
@@ -104,14 +112,21 @@ public final class RollbackCommand implements Callable<Integer>, ProjectCommand,
         }
     }
 
-    /** Reads the revision before waiting for the lock, because its holder may roll back or deploy meanwhile. */
-    private RollbackIntent intent(ClusterClient client) throws ClusterException, InterruptedException {
+    private RollbackIntent intent(Optional<StackRevision> current) {
         if (targetRevision > 0) {
             return new RollbackIntent.ToRevision(targetRevision);
         }
-        return client.stack(stack)
-                .flatMap(Stack::current)
-                .<RollbackIntent>map(seen -> new RollbackIntent.BackFrom(seen.number(), Rollbacks.isUnfinished(seen)))
+        return current.<RollbackIntent>map(
+                        seen -> new RollbackIntent.BackFrom(seen.number(), Rollbacks.isUnfinished(seen)))
                 .orElseGet(RollbackIntent.Back::new);
+    }
+
+    private boolean followsFailedDeploy(ClusterClient client, Optional<StackRevision> current)
+            throws ClusterException, InterruptedException {
+        return current.isPresent()
+                && new FailedDeploys(context).hasOneSince(stack, current.get().at())
+                && ManagerFormats.firstWithout(
+                                Feature.REPORTED_REFUSALS, client.managers().nodes())
+                        .isEmpty();
     }
 }

@@ -6,6 +6,7 @@ import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.framework.ExitCode;
 import io.stackctl.cli.framework.GrantOptions;
+import io.stackctl.cluster.Grant;
 import io.stackctl.cluster.TrustRule;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,6 +29,22 @@ import picocli.CommandLine.Parameters;
             "A matching job gets a certificate with stackctl swarm trust login. Managers must be able to reach the issuer over HTTPS."
         })
 public final class AddTrustRuleCommand implements Callable<Integer> {
+    /**
+     * The usual events whose jobs get a token only if someone with write access caused them. A pull request from a fork gets
+     * none. On GitLab, a rule with a ref already rejects the pipelines of unmerged code.
+     */
+    private static final List<String> TRUSTED_GITHUB_EVENTS = List.of(
+            "push",
+            "pull_request",
+            "merge_group",
+            "release",
+            "create",
+            "delete",
+            "deployment",
+            "schedule",
+            "workflow_dispatch",
+            "repository_dispatch");
+
     private final CommandContext context;
 
     @Parameters(paramLabel = "NAME", description = "Name of the rule")
@@ -70,7 +87,8 @@ public final class AddTrustRuleCommand implements Callable<Integer> {
             paramLabel = "EVENT",
             split = ",",
             description =
-                    "Accept only jobs that one of these events triggered, e.g. push; on GitLab, the pipeline source")
+                    "Accept only jobs that one of these events triggered, e.g. push; on GitLab, the pipeline source "
+                            + "(default: any, except that a deploy or admin rule for GitHub gets a list without those that outsiders can trigger)")
     private List<String> events = new ArrayList<>();
 
     @Option(
@@ -127,12 +145,19 @@ public final class AddTrustRuleCommand implements Callable<Integer> {
                 environment,
                 grant.grant(),
                 lifetime.orElse(TrustRule.LIFE),
-                events.stream().distinct().toList(),
+                acceptedEvents(),
                 workflow);
         var problem = rule.problem();
         if (problem.isPresent()) {
             throw CommandException.error(problem.get());
         }
         return rule;
+    }
+
+    private List<String> acceptedEvents() throws CommandException {
+        boolean needsDefault = events.isEmpty()
+                && provider == TrustRule.Provider.GITHUB
+                && grant.grant().role() != Grant.Role.VIEW;
+        return needsDefault ? TRUSTED_GITHUB_EVENTS : events.stream().distinct().toList();
     }
 }

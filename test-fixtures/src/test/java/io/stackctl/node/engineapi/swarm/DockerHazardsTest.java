@@ -17,6 +17,8 @@ import io.stackctl.node.engineapi.calls.ControlChanges;
 import io.stackctl.node.engineapi.http.ApiPath;
 import io.stackctl.node.engineapi.http.ApiRequest;
 import io.stackctl.node.store.LogFormat;
+import io.stackctl.spec.StandbyPolicy;
+import io.stackctl.spec.backup.BackupPolicy;
 import io.stackctl.template.Json;
 import io.stackctl.wire.engine.SubmittedJson;
 import java.lang.reflect.Proxy;
@@ -108,6 +110,35 @@ class DockerHazardsTest {
         create(accepting(spec, "overlap:shop_db"));
         assertThat(cluster.state().stacks().values()).hasSize(1);
         assertThat(history()).containsOnlyOnce("overlap:shop_db by ");
+    }
+
+    @Test
+    void aStackDeployKeepsBackupsAndStandbysWhileTheirMountsRemain() throws Exception {
+        String dump = BackupPolicy.DUMP_LABEL;
+        String backup = BackupPolicy.VOLUME_LABEL + "shop_data";
+        String standby = StandbyPolicy.LABEL + "/data";
+        ObjectNode protectedSpec = fromFile("db", "shop_data");
+        protectedSpec
+                .withObject("/Labels")
+                .put(dump, "schedule=@daily; command=dump")
+                .put(backup, "schedule=@daily")
+                .put(standby, "lease=false")
+                .put("other", "label");
+        create(protectedSpec);
+
+        update(fromFile("db", "shop_data"), "");
+        update(inspect(), "");
+        assertThat(cluster.state().spec(database()).labels())
+                .containsKeys(dump, backup, standby)
+                .doesNotContainKey("other");
+
+        ObjectNode withoutDump = inspect();
+        withoutDump.withObject("/Labels").remove(dump);
+        update(withoutDump, "");
+        ObjectNode unmounted = accepting(fromFile("db", "shop_data"), DETACH);
+        unmounted.withObject("/TaskTemplate/ContainerSpec").remove("Mounts");
+        update(unmounted, "");
+        assertThat(cluster.state().spec(database()).labels()).doesNotContainKeys(dump, backup, standby);
     }
 
     private void createDatabase() throws Exception {

@@ -1,0 +1,19 @@
+package io.stackctl.plan;
+
+import io.stackctl.storage.BackupRemovals;
+import java.util.List;
+
+/** Finds the data that a change keeps in use, but whose backup policy it omits. */
+final class BackupHazards {
+    private BackupHazards() {}
+
+    static List<Hazard> of(PlanDraft draft) {
+        return BackupRemovals.omissions(draft.state(), draft.changes).stream()
+                .map(omission -> new Hazard(
+                        Hazard.Kind.BACKUP,
+                        omission.name(),
+                        omission.harm(),
+                        List.of("To keep the backups as they are, restore its x-backup")))
+                .toList();
+    }
+}
