@@ -27,7 +27,8 @@ final class ComposeReader {
     /** A file with a top-level mapping and a supported version. */
     record VersionedFile(Yaml.Mapping root, ComposeVersion version, MergeTags tags) {}
 
-    Optional<VersionedFile> read(int ordinal, String name, String path) {
+    /** @param mayBeEmpty whether a file without a document, such as one with only comments, counts as an empty mapping */
+    Optional<VersionedFile> read(int ordinal, String name, String path, boolean mayBeEmpty) {
         return switch (files.read(path)) {
             case Files.Content.Failed(var reason) -> {
                 diagnostics.add(
@@ -37,7 +38,11 @@ final class ComposeReader {
             case Files.Content.Found found -> {
                 YamlReader.Document document = YamlReader.read(ordinal, name, found.bytes());
                 document.problems().forEach(problem -> diagnostics.add(diagnostic(problem)));
-                yield versioned(document);
+                boolean empty = document.root().isEmpty() && document.problems().isEmpty();
+                yield empty && mayBeEmpty
+                        ? Optional.of(new VersionedFile(
+                                Trees.empty(document.source().start()), ComposeVersion.LATEST, MergeTags.NONE))
+                        : versioned(document);
             }
         };
     }

@@ -3,6 +3,7 @@ package io.stackctl.compose;
 import io.stackctl.diagnostic.Code;
 import io.stackctl.diagnostic.Diagnostic;
 import io.stackctl.diagnostic.Diagnostics;
+import io.stackctl.yaml.ScalarValue;
 import io.stackctl.yaml.Source;
 import io.stackctl.yaml.Span;
 import io.stackctl.yaml.Yaml;
@@ -15,7 +16,7 @@ import java.util.Optional;
 
 /**
  * Combines compose files, and the files they include or extend, into one normalized tree. Each file is interpolated,
- * validated and normalized separately. Its {@code extends} and {@code include} keys are then resolved, and the result
+ * validated and normalized separately. Its {@code include} and {@code extends} keys are then resolved, and the result
  * is merged over the preceding files.
  */
 final class Composition {
@@ -29,6 +30,7 @@ final class Composition {
     private final InputTrace trace = new InputTrace();
     private boolean complete = true;
     private int filesRead;
+    private Optional<Span> emptyFile = Optional.empty();
 
     /** @param interpolate whether to interpolate variables */
     Composition(Files files, ComposeDialect dialect, boolean interpolate, Diagnostics.Collector diagnostics) {
@@ -51,7 +53,11 @@ final class Composition {
             ComposeReader.VersionedFile file,
             Yaml.Mapping validated,
             Yaml.Mapping normalized,
-            Context context) {}
+            Context context) {
+        NormalizedFile withNormalized(Yaml.Mapping tree) {
+            return new NormalizedFile(path, file, validated, tree, context);
+        }
+    }
 
     /** Returns whether all files could be read. If not, unresolved references should not be reported. */
     boolean isComplete() {
@@ -65,7 +71,14 @@ final class Composition {
      * @param directory the base directory for relative paths inside the files
      */
     Optional<Yaml.Mapping> compose(List<String> names, String directory, Environment environment) {
-        return compose(names, directory, environment, List.of()).map(file -> ObjectDefaults.fill(file, directory));
+        Optional<Yaml.Mapping> merged = compose(names, directory, environment, List.of());
+        if (merged.filter(file -> Trees.child(file, "services").entries().isEmpty())
+                .isPresent()) {
+            emptyFile.ifPresent(span -> diagnostics.add(
+                    Diagnostic.at(span, Code.WRONG_TYPE, "this file is empty, and no other file defines a service")
+                            .withLabel("start with `services:`")));
+        }
+        return merged.map(file -> ObjectDefaults.fill(file, directory));
     }
 
     /** @param includingFiles the paths of the files that led here through {@code include}, outermost first */
@@ -74,19 +87,21 @@ final class Composition {
         Optional<Yaml.Mapping> merged = Optional.empty();
         Optional<ComposeReader.VersionedFile> first = Optional.empty();
         Interpolator interpolator = new Interpolator(environment, dialect, diagnostics);
+        boolean main = includingFiles.isEmpty();
         for (String name : names) {
             String path = InputTrace.pathOf(name, files.workingDirectory());
-            Optional<NormalizedFile> normalizedFile = read(name, path, directory, environment, interpolator);
+            Optional<NormalizedFile> normalizedFile = read(name, path, directory, environment, interpolator, !main);
+            main = false;
             if (normalizedFile.isEmpty()) {
                 continue;
             }
             List<String> includeChain = new ArrayList<>(includingFiles);
             includeChain.add(path);
+            Yaml.Mapping combined = new IncludeResolver(this, merger, environment, files, diagnostics)
+                    .add(normalizedFile.get(), includeChain);
             trace.addMerged(includeChain.getFirst(), normalizedFile.get());
-            Yaml.Mapping extended =
-                    new ExtendsResolver(this, merger, environment, diagnostics).resolve(normalizedFile.get());
-            Yaml.Mapping resolved = new IncludeResolver(this, environment, files, diagnostics)
-                    .add(extended, normalizedFile.get(), includeChain);
+            Yaml.Mapping resolved = new ExtendsResolver(this, merger, environment, diagnostics)
+                    .resolve(normalizedFile.get().withNormalized(combined));
             MergeTags tags = tags(normalizedFile.get());
             merged = Optional.of(merged.map(earlier -> merger.merge(tags.pruneBase(earlier), resolved))
                     .orElse(resolved));
@@ -94,11 +109,7 @@ final class Composition {
             first.ifPresent(earlier -> VersionCheck.compare(earlier, file, diagnostics));
             first = first.or(() -> Optional.of(file));
         }
-        return merged.map(file -> dialect.builds() ? BuildNormalizer.withDefaults(file, directory) : file)
-                // Read an included project's env_file and label_file now, so that its own variables apply.
-                .map(file -> dialect == ComposeDialect.PROJECT && !includingFiles.isEmpty()
-                        ? ProjectTranslator.readFiles(file, context(directory, environment))
-                        : file);
+        return merged.map(file -> dialect.builds() ? BuildNormalizer.withDefaults(file, directory) : file);
     }
 
     InputTrace trace() {
@@ -115,24 +126,42 @@ final class Composition {
         return new Context(ComposeVersion.LATEST, dialect, directory, environment, files, diagnostics);
     }
 
-    /** Reads one file without resolving {@code extends} or {@code include}. */
+    /**
+     * Reads one file without resolving {@code extends} or {@code include}.
+     *
+     * @param supplement whether the file only adds to a main file, and may therefore be empty. An empty main file or
+     *     standard input is more likely the output of a failed command, and deploying it would remove services.
+     */
     Optional<NormalizedFile> read(
-            String name, String path, String directory, Environment environment, Interpolator interpolator) {
+            String name,
+            String path,
+            String directory,
+            Environment environment,
+            Interpolator interpolator,
+            boolean supplement) {
         if (filesRead >= Limits.MAX_FILES) {
             diagnostics.add(Diagnostic.withoutPosition(
                     Code.UNREADABLE_FILE, "more than " + Limits.MAX_FILES + " compose files, counting included files"));
             complete = false;
             return Optional.empty();
         }
-        Optional<ComposeReader.VersionedFile> file = reader.read(filesRead++, name, path);
+        boolean lenient = supplement && dialect != ComposeDialect.DOCKER_STACK;
+        Optional<ComposeReader.VersionedFile> file =
+                reader.read(filesRead++, name, path, lenient && !path.equals(Files.STANDARD_INPUT));
         if (file.isEmpty()) {
             complete = false;
             return Optional.empty();
         }
         environments.put(file.get().root().span().source(), environment);
+        if (lenient && file.get().root().entries().isEmpty()) {
+            emptyFile = Optional.of(file.get().root().span());
+        }
         Yaml.Mapping root = dialect != ComposeDialect.DOCKER_STACK
                 ? file.get().tags().pruneReset(file.get().root())
                 : file.get().root();
+        if (lenient || root.get("include").isPresent()) {
+            root = withBlankServicesAsMappings(root);
+        }
         // For a project, drop `version` before validation: docker compose ignores it, whatever its type.
         Yaml.Mapping allowed = ForbiddenKeys.check(
                 dialect == ComposeDialect.PROJECT ? root.without("version") : root, dialect, diagnostics);
@@ -158,6 +187,21 @@ final class Composition {
                 new NormalizedFile(path, file.get(), validated, FileNormalizer.normalize(validated, context), context);
         trace.addRead(result);
         return Optional.of(result);
+    }
+
+    /** A service without a value, such as one whose settings are commented out, adds nothing to its other definition. */
+    private static Yaml.Mapping withBlankServicesAsMappings(Yaml.Mapping root) {
+        if (!(root.get("services").orElse(null) instanceof Yaml.Mapping services)) {
+            return root;
+        }
+        return root.with(
+                "services",
+                Trees.mapValues(
+                        services,
+                        entry -> entry.value() instanceof Yaml.Scalar scalar
+                                        && scalar.value() instanceof ScalarValue.Null
+                                ? Trees.empty(scalar.span())
+                                : entry.value()));
     }
 
     Interpolator interpolator(Environment environment) {

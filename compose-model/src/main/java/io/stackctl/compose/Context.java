@@ -48,4 +48,8 @@ record Context(
                 .map(home -> home + path.substring(1))
                 .orElse(path));
     }
+
+    Context withEnvironment(Environment variables) {
+        return new Context(version, dialect, directory, variables, files, diagnostics);
+    }
 }

@@ -3,6 +3,7 @@ package io.stackctl.compose;
 import io.stackctl.diagnostic.Code;
 import io.stackctl.diagnostic.Diagnostic;
 import io.stackctl.yaml.ScalarValue;
+import io.stackctl.yaml.Span;
 import io.stackctl.yaml.Yaml;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -66,10 +67,11 @@ final class EnvironmentNormalizer {
     }
 
     /** Returns the service with its env files merged into its environment. */
-    static Yaml.Mapping resolve(Yaml.Mapping service, Context context) {
+    static Yaml.Mapping resolve(Yaml.Mapping service, Function<Span, Context> contextAt) {
         SequencedMap<String, Yaml.Entry> variables = new LinkedHashMap<>();
         ValueReader reader = ValueReader.of(service);
         for (Yaml path : reader.items("env_file")) {
+            Context context = contextAt.apply(path.span());
             readFile(path, "env", name -> variable(name, reader, variables, context), context)
                     .forEach(entry -> variables.put(entry.key().name(), entry));
         }
@@ -79,8 +81,10 @@ final class EnvironmentNormalizer {
         if (variables.isEmpty()) {
             return service;
         }
-        variables.replaceAll(
-                (name, entry) -> new Yaml.Entry(entry.key(), withInheritedValue(name, entry.value(), context)));
+        variables.replaceAll((name, entry) -> new Yaml.Entry(
+                entry.key(),
+                withInheritedValue(
+                        name, entry.value(), contextAt.apply(entry.value().span()))));
         return service.with("environment", new Yaml.Mapping(variables, reader.valueSpan("environment")));
     }
 

@@ -10,6 +10,7 @@ import io.stackctl.yaml.YamlPath;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -92,12 +93,11 @@ final class ExtendsResolver {
     }
 
     private Optional<Yaml.Mapping> base(Composition.NormalizedFile normalizedFile, Target target, List<String> chain) {
-        Set<String> names = normalizedFile
-                .validated()
-                .get("services")
-                .flatMap(ValueReader::asMapping)
-                .map(services -> services.entries().keySet())
-                .orElse(Set.of());
+        Set<String> names = new LinkedHashSet<>(
+                Trees.child(normalizedFile.validated(), "services").entries().keySet());
+        // Only the normalized tree has the included services.
+        names.addAll(
+                Trees.child(normalizedFile.normalized(), "services").entries().keySet());
         if (!names.contains(target.service())) {
             diagnostics.add(Diagnostic.at(
                             target.span(),
@@ -125,7 +125,8 @@ final class ExtendsResolver {
                             target.path(),
                             PathNames.parent(target.path()),
                             environment,
-                            composition.interpolator(environment)));
+                            composition.interpolator(environment),
+                            false));
         }
         return filesByPath.getOrDefault(target.path(), Optional.empty());
     }

@@ -1,7 +1,6 @@
 package io.stackctl.compose;
 
 import io.stackctl.diagnostic.Code;
-import io.stackctl.diagnostic.Diagnostic;
 import io.stackctl.diagnostic.Diagnostics;
 import io.stackctl.yaml.Yaml;
 import java.util.ArrayList;
@@ -15,29 +14,37 @@ final class IncludeResolver {
     private static final String ENV_FILE = ".env";
 
     private final Composition composition;
+    private final Merger merger;
     private final Environment environment;
     private final Files files;
     private final Diagnostics.Collector diagnostics;
 
-    IncludeResolver(Composition composition, Environment environment, Files files, Diagnostics.Collector diagnostics) {
+    IncludeResolver(
+            Composition composition,
+            Merger merger,
+            Environment environment,
+            Files files,
+            Diagnostics.Collector diagnostics) {
         this.composition = composition;
+        this.merger = merger;
         this.environment = environment;
         this.files = files;
         this.diagnostics = diagnostics;
     }
 
     /**
-     * Returns the file combined with everything that it includes.
+     * Returns the file merged over everything that it includes. As in Compose, an earlier entry wins over a later one.
      *
-     * @param normalized the normalized file
      * @param includeChain the paths of the including files, ending with this file
      */
-    Yaml.Mapping add(Yaml.Mapping normalized, Composition.NormalizedFile normalizedFile, List<String> includeChain) {
-        Yaml.Mapping combined = normalized;
+    Yaml.Mapping add(Composition.NormalizedFile normalizedFile, List<String> includeChain) {
+        Yaml.Mapping combined = normalizedFile.normalized();
         for (Yaml entry : ValueReader.of(normalizedFile.validated()).items("include")) {
+            int traced = composition.trace().merged().size();
             Optional<Yaml.Mapping> included = included(entry, normalizedFile.context(), includeChain);
+            composition.trace().markIncluded(normalizedFile, traced);
             if (included.isPresent()) {
-                combined = combine(combined, included.get());
+                combined = combine(combined, included.get(), composition.tags(normalizedFile));
             }
         }
         return combined;
@@ -83,7 +90,8 @@ final class IncludeResolver {
         return read.environment();
     }
 
-    private Yaml.Mapping combine(Yaml.Mapping file, Yaml.Mapping included) {
+    private Yaml.Mapping combine(Yaml.Mapping file, Yaml.Mapping included, MergeTags tags) {
+        Yaml.Mapping bases = tags.pruneBase(included);
         Yaml.Mapping combined = file;
         for (Yaml.Entry section : included.entries().values()) {
             String name = section.key().name();
@@ -91,27 +99,29 @@ final class IncludeResolver {
                 Yaml.Mapping ownSection = combined.get(name)
                         .flatMap(ValueReader::asMapping)
                         .orElseGet(() -> Yaml.Mapping.of(List.of(), includedSection.span()));
-                combined = combined.with(name, combine(name, ownSection, includedSection));
+                combined = combined.with(name, combine(name, ownSection, includedSection, Trees.child(bases, name)));
             }
         }
         return combined;
     }
 
-    private Yaml.Mapping combine(String section, Yaml.Mapping ownSection, Yaml.Mapping includedSection) {
-        List<Yaml.Entry> all = new ArrayList<>(ownSection.entries().values());
-        for (Yaml.Entry entry : includedSection.entries().values()) {
-            Optional<Yaml.Entry> existing = ownSection.entry(entry.key().name());
-            if (existing.isEmpty()) {
-                all.add(entry);
-            } else if (!JsonView.of(existing.get().value()).equals(JsonView.of(entry.value()))) {
-                diagnostics.add(Diagnostic.at(
-                                existing.get().key().span(),
-                                Code.CONFLICTING_KEYS,
-                                "`" + entry.key().name() + "` is also defined in `" + section + "` of an included file")
-                        .withLabel("included definitions cannot be overridden; use a different name")
-                        .withRelated(entry.key().span(), "the included definition is here"));
-            }
+    /** @param bases the included section without the values that the including file resets or overrides */
+    private Yaml.Mapping combine(
+            String section, Yaml.Mapping ownSection, Yaml.Mapping includedSection, Yaml.Mapping bases) {
+        List<Yaml.Entry> all = new ArrayList<>();
+        for (Yaml.Entry own : ownSection.entries().values()) {
+            String name = own.key().name();
+            all.add(bases.get(name)
+                    // A file that is included twice must not double its lists.
+                    .filter(base -> !JsonView.of(base).equals(JsonView.of(own.value())))
+                    .map(base -> new Yaml.Entry(
+                            own.key(),
+                            merger.mergeDefinition(section, name, (Yaml.Mapping) base, (Yaml.Mapping) own.value())))
+                    .orElse(own));
         }
+        includedSection.entries().values().stream()
+                .filter(entry -> ownSection.get(entry.key().name()).isEmpty())
+                .forEach(all::add);
         return Yaml.Mapping.of(all, ownSection.span());
     }
 }

@@ -2,7 +2,9 @@ package io.stackctl.compose;
 
 import io.stackctl.cluster.DeployInput;
 import io.stackctl.compose.Composition.NormalizedFile;
+import io.stackctl.yaml.Source;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +26,7 @@ public final class InputTrace {
 
     private final Map<String, NormalizedFile> byPath = new HashMap<>();
     private final List<Merged> merged = new ArrayList<>();
+    private final Map<Source, List<Merged>> included = new HashMap<>();
 
     InputTrace() {}
 
@@ -45,6 +48,21 @@ public final class InputTrace {
         merged.add(new Merged(namedPath, file));
     }
 
+    /**
+     * Records that the files from index {@code from} of {@link #merged} belong to an {@code include} entry. They move before
+     * the files of the earlier entries, which override them.
+     */
+    void markIncluded(NormalizedFile including, int from) {
+        List<Merged> all = merged.subList(from - includedBy(including).size(), merged.size());
+        Collections.rotate(all, merged.size() - from);
+        included.put(including.file().root().span().source(), List.copyOf(all));
+    }
+
+    List<Merged> includedBy(NormalizedFile including) {
+        return included.getOrDefault(including.file().root().span().source(), List.of());
+    }
+
+    /** Returns the files in an order in which each overrides the earlier ones. */
     List<Merged> merged() {
         return merged;
     }

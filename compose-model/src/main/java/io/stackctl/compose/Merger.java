@@ -69,6 +69,13 @@ final class Merger {
                         merger.merge(section, key, (Yaml.Mapping) baseValue, (Yaml.Mapping) overrideValue));
     }
 
+    /** Merges two definitions of one service, network, volume, secret or config. */
+    Yaml mergeDefinition(String section, String name, Yaml.Mapping base, Yaml.Mapping override) {
+        return section.equals("services")
+                ? mergeService(base, override)
+                : new ObjectMerger(diagnostics).merge(section, name, base, override);
+    }
+
     private Yaml mergeServices(Yaml base, Yaml override) {
         return mergeByKey(
                 (Yaml.Mapping) base,

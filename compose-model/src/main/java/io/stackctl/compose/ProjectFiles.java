@@ -80,8 +80,8 @@ public final class ProjectFiles {
         String name = directory.substring(directory.lastIndexOf('/') + 1);
         Interpolator interpolator = new Interpolator(environment, ComposeDialect.PROJECT, diagnostics);
         for (String path : paths) {
-            Optional<Yaml> declared =
-                    reader.read(0, path, path).flatMap(file -> file.root().get("name"));
+            Optional<Yaml> declared = reader.read(0, path, path, !path.equals(paths.getFirst()))
+                    .flatMap(file -> file.root().get("name"));
             if (declared.map(interpolator::interpolate).orElse(null) instanceof Yaml.Scalar scalar
                     && scalar.value() instanceof ScalarValue.Text(var text)
                     && !text.isEmpty()) {

@@ -14,7 +14,7 @@ final class ProjectTranslator {
     private ProjectTranslator() {}
 
     static Yaml.Mapping apply(Yaml.Mapping file, Context context, Function<Span, Environment> environment) {
-        Yaml.Mapping result = readFiles(file, context);
+        Yaml.Mapping result = readFiles(file, span -> context.withEnvironment(environment.apply(span)));
         result = Trees.mapServices(
                 result, (name, service) -> ProjectDefaults.apply(name, UniqueEntries.apply(service), context));
         result = VolumesFrom.apply(result, context);
@@ -25,18 +25,19 @@ final class ProjectTranslator {
 
     /**
      * Reads {@code env_file} and {@code label_file}. Values under {@code environment} and {@code labels} override the
-     * values from these files.
+     * values from these files. {@code contextAt} has the variables of the compose file that names a file or variable.
      */
-    static Yaml.Mapping readFiles(Yaml.Mapping file, Context context) {
+    private static Yaml.Mapping readFiles(Yaml.Mapping file, Function<Span, Context> contextAt) {
         return Trees.mapServices(
                 file,
                 (_, service) ->
-                        labels(EnvironmentNormalizer.resolve(service, context).without("env_file"), context));
+                        labels(EnvironmentNormalizer.resolve(service, contextAt).without("env_file"), contextAt));
     }
 
-    private static Yaml.Mapping labels(Yaml.Mapping service, Context context) {
+    private static Yaml.Mapping labels(Yaml.Mapping service, Function<Span, Context> contextAt) {
         List<Yaml.Entry> labels = new ArrayList<>();
         for (Yaml path : ValueReader.of(service).items("label_file")) {
+            Context context = contextAt.apply(path.span());
             labels.addAll(EnvironmentNormalizer.readFile(
                     Trees.empty(path.span()).with("path", path), "label", context.environment()::get, context));
         }

@@ -148,7 +148,7 @@ final class ServiceNormalizer {
         // A project's env files are read after merging.
         Yaml.Mapping known = context.dialect() == ComposeDialect.PROJECT
                 ? Normalizers.apply(service, PROJECT_KEYS, context)
-                : EnvironmentNormalizer.resolve(Normalizers.apply(service, KEYS, context), context);
+                : EnvironmentNormalizer.resolve(Normalizers.apply(service, KEYS, context), _ -> context);
         List<Yaml.Entry> entries = new ArrayList<>(known.entries().values());
         service.entries().values().stream()
                 .filter(entry -> entry.key().name().startsWith("x-"))

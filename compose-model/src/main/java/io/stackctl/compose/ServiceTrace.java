@@ -101,7 +101,11 @@ final class ServiceTrace {
     private void extended(NormalizedFile file, Yaml base, int depth) {
         Optional<ValueReader> longForm = ValueReader.asMapping(base).map(ValueReader::of);
         String service = longForm.flatMap(form -> form.text("service")).orElseGet(() -> Normalizers.textOrEmpty(base));
-        longForm.flatMap(form -> form.text("file"))
+        Optional<String> otherFile = longForm.flatMap(form -> form.text("file"));
+        if (otherFile.isEmpty()) {
+            files.includedBy(file).forEach(included -> definition(included.file(), service, depth + 1));
+        }
+        otherFile
                 .map(path -> files.file(file.context().absolute(path)))
                 .orElse(Optional.of(file))
                 .ifPresent(found -> definition(found, service, depth + 1));

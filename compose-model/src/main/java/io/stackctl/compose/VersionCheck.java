@@ -15,7 +15,10 @@ final class VersionCheck {
         // Skip the check if either file has version 2.x: docker stack rejects such a file anyway, and Compose ignores
         // the version.
         boolean ignored = ComposeReader.isVersionTwo(first.root()) || ComposeReader.isVersionTwo(other.root());
-        if (!ignored && !first.version().equals(other.version())) {
+        if (!ignored
+                && !first.root().entries().isEmpty()
+                && !other.root().entries().isEmpty()
+                && !first.version().equals(other.version())) {
             String message = "the files have different versions: " + first.version() + " and " + other.version();
             Diagnostic mismatch = Diagnostic.at(versionKey(other), Code.VERSION_MISMATCH, message)
                     .withLabel("this file has version " + other.version())

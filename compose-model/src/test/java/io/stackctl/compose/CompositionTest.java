@@ -111,11 +111,11 @@ class CompositionTest {
     }
 
     @Test
-    void whatIsIncludedCannotBeDefinedAgain() {
-        assertThat(errors(Map.of(
+    void aFileAddsSettingsToWhatItIncludes() {
+        assertThat(config(Map.of(
                         "compose.yaml", "include: [{path: other.yaml}]\nservices: {db: {image: b}}\n",
-                        "other.yaml", "services: {db: {image: a}}\n")))
-                .containsExactly(Code.CONFLICTING_KEYS);
+                        "other.yaml", "services: {db: {image: a, user: kept}}\n")))
+                .contains("image: b", "user: kept");
     }
 
     @Test
