@@ -59,7 +59,7 @@ class ComposeAdviceTest {
                 "ps: -a --all --orphans --services --status=running",
                 "logs web: --index=1 --no-color --no-log-prefix",
                 "exec web sh: -d --detach --index=1",
-                "run web: --cap-add=a --cap-drop=a --entrypoint=a --env-from-file=a -la -p80 --pull=always -q "
+                "run web: --cap-add=a --cap-drop=a --env-from-file=a -la -p80 --pull=always -q "
                         + "--quiet-build --quiet-pull --remove-orphans -P --use-aliases -va:/a",
                 "config: --environment --format=json --hash=a --images --lock-image-digests --models --networks "
                         + "--no-consistency --no-env-resolution --no-interpolate --no-normalize --no-path-resolution "

@@ -77,7 +77,7 @@ final class ComposeFlags {
 
     private static final List<Row> RUN = List.of(
             new Row(
-                    "--cap-add= --cap-drop= --entrypoint= --env-from-file= -l= --label= -p= --publish= -P "
+                    "--cap-add= --cap-drop= --env-from-file= -l= --label= -p= --publish= -P "
                             + "--service-ports --use-aliases -v= --volume=",
                     missing("Add a service with that setting to the compose file, and run that service.")),
             new Row("--pull=", missing("To use the image that the compose file names, add --build.")),

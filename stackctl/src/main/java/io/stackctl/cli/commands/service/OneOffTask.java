@@ -1,7 +1,9 @@
 package io.stackctl.cli.commands.service;
 
+import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Task;
+import io.stackctl.compose.ShellWords;
 import io.stackctl.convert.NewService;
 import io.stackctl.spec.Command;
 import io.stackctl.spec.Hooks;
@@ -19,12 +21,23 @@ final class OneOffTask {
 
     /** Overrides for the source service or image; an empty value overrides nothing. */
     record Overrides(
+            Optional<List<String>> entrypoint,
             List<String> command,
             List<String> environment,
             String user,
             String directory,
             boolean tty,
             boolean openStdin) {}
+
+    /** Splits the option's value with shell rules. The engine takes a single empty word to mean "no entrypoint". */
+    static Optional<List<String>> parseEntrypoint(Optional<String> option) throws CommandException {
+        if (option.isEmpty()) {
+            return Optional.empty();
+        }
+        List<String> words = ShellWords.split(option.get())
+                .orElseThrow(() -> CommandException.error("invalid value for --entrypoint: unterminated quote"));
+        return Optional.of(words.isEmpty() ? List.of("") : words);
+    }
 
     static ServiceSpec fromService(ServiceSpec service, String name, Overrides overrides) {
         return RunOnce.like(
@@ -55,10 +68,12 @@ final class OneOffTask {
             environment.add(variable);
         }
         environment.sort(String::compareTo);
-        var base =
-                RunOnce.arguments(command, overrides.command().isEmpty() ? command.arguments() : overrides.command());
+        // The service's command was written for its own entrypoint.
+        boolean keepsArguments =
+                overrides.command().isEmpty() && overrides.entrypoint().isEmpty();
+        var base = RunOnce.arguments(command, keepsArguments ? command.arguments() : overrides.command());
         return new Command(
-                base.entrypoint(),
+                overrides.entrypoint().orElse(base.entrypoint()),
                 base.arguments(),
                 environment,
                 overrides.directory().isEmpty() ? command.workingDirectory() : Optional.of(overrides.directory()),

@@ -84,6 +84,12 @@ public final class RunCommand implements Callable<Integer>, SpecCustomizer {
             description = "Name of the one-off service (default: a generated name)")
     private String name = "";
 
+    @Option(
+            names = "--entrypoint",
+            paramLabel = "COMMAND",
+            description = "Replace the entrypoint and drop the default command; an empty value removes the entrypoint")
+    private Optional<String> entrypoint = Optional.empty();
+
     @Option(names = "--no-deps", description = "Do not start or wait for the dependencies of a project's service")
     private boolean noDependencies;
 
@@ -122,6 +128,7 @@ public final class RunCommand implements Callable<Integer>, SpecCustomizer {
     @Override
     public Integer call() throws Exception {
         files.requireRegularFiles();
+        var _ = OneOffTask.parseEntrypoint(entrypoint); // Fail before anything is built or started.
         if (!detach) {
             context.reserveStderr();
         }
@@ -223,6 +230,7 @@ public final class RunCommand implements Callable<Integer>, SpecCustomizer {
 
     private ServiceSpec spec(Optional<ServiceSpec> service, boolean tty, boolean openStdin) throws CommandException {
         var overrides = new OneOffTask.Overrides(
+                OneOffTask.parseEntrypoint(entrypoint),
                 ContainerArguments.withoutSeparator(command),
                 LocalVariables.resolve(
                         process.environment,
