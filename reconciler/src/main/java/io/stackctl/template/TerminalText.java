@@ -1,5 +1,6 @@
 package io.stackctl.template;
 
+import java.util.List;
 import java.util.regex.Pattern;
 
 /**
@@ -12,6 +13,8 @@ public final class TerminalText {
     /** Select Graphic Rendition: sets only colors and text attributes. */
     private static final Pattern COLOR = Pattern.compile("\\x1b\\[[0-9;:]{0,64}m");
 
+    private static final List<String> RESETS = List.of(ESCAPE + "[0m", ESCAPE + "[m");
+
     private TerminalText() {}
 
     /** Escapes control characters and CI runner commands. Line breaks and tabs are kept. */
@@ -22,6 +25,19 @@ public final class TerminalText {
     /** Like {@link #escape}, but keeps sequences that only set colors. */
     public static String escapeKeepingColours(String text) {
         return escapeCommands(escapeControls(text, true));
+    }
+
+    /** Ends the colors and attributes that the line leaves on, such as "conceal", so that they affect no other line. */
+    public static String resetColors(String line) {
+        boolean leftOn = false;
+        for (var sequences = COLOR.matcher(line); sequences.find(); ) {
+            leftOn = !RESETS.contains(sequences.group());
+        }
+        if (!leftOn) {
+            return line;
+        }
+        int end = line.length() - (line.endsWith("\r\n") ? 2 : line.endsWith("\n") ? 1 : 0);
+        return line.substring(0, end) + RESETS.getFirst() + line.substring(end);
     }
 
     /** Escapes control characters only. Line breaks and tabs are kept. */

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /** Rows of {@code stackctl history}. */
@@ -53,17 +54,22 @@ public final class RevisionRows {
      * @param services the stack's current services; changes made directly to a service are shown with the newest
      *     revision
      * @param changes the lines of changes for each revision; empty unless they were requested
+     * @param text applied to the free text that {@link #WITH_CHANGES} shows
      */
     public static List<Value.Struct> of(
-            Stack stack, List<ServiceState> services, Instant now, Map<Long, List<String>> changes) {
+            Stack stack,
+            List<ServiceState> services,
+            Instant now,
+            Map<Long, List<String>> changes,
+            UnaryOperator<String> text) {
         return stack.revisions().reversed().stream()
-                .map(revision -> rowWithChanges(revision, changes)
+                .map(revision -> rowWithChanges(revision, changes, text)
                         .put("Revision", Long.toString(revision.number()))
                         .put("At", revision.at().toString())
                         .put("When", Cells.lowercaseAgo(revision.at(), now))
                         .put("Author", revision.author())
                         .put("Caller", revision.caller())
-                        .put("Who", authorAndCaller(revision))
+                        .put("Who", text.apply(authorAndCaller(revision)))
                         .put(
                                 "Git",
                                 revision.gitRevision()
@@ -71,7 +77,7 @@ public final class RevisionRows {
                                         .orElse(""))
                         .put("GitRevision", revision.gitRevision().orElse(""))
                         .put("Result", result(stack, revision, services))
-                        .put("Message", revision.message())
+                        .put("Message", text.apply(revision.message()))
                         .put("Accepted", String.join("; ", accepted(stack, revision)))
                         .row())
                 .toList();
@@ -113,11 +119,16 @@ public final class RevisionRows {
                 .toList();
     }
 
-    private static RowBuilder rowWithChanges(StackRevision revision, Map<Long, List<String>> changes) {
+    private static RowBuilder rowWithChanges(
+            StackRevision revision, Map<Long, List<String>> changes, UnaryOperator<String> text) {
         var row = new RowBuilder();
         return changes.isEmpty()
                 ? row
-                : row.put("Changes", Value.of(changes.getOrDefault(revision.number(), List.of())));
+                : row.put(
+                        "Changes",
+                        Value.of(changes.getOrDefault(revision.number(), List.of()).stream()
+                                .map(text)
+                                .toList()));
     }
 
     private static String result(Stack stack, StackRevision revision, List<ServiceState> services) {

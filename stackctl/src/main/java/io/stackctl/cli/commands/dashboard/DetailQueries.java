@@ -16,6 +16,7 @@ import io.stackctl.template.Value;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * Fetches the data that only some dashboard views need. Each query is separate, so that a refused call affects only one
@@ -41,7 +42,7 @@ final class DetailQueries {
         }
         var services = client.services(Optional.of(name), List.of()).services();
         var changes = RevisionChanges.of(client, stack.get(), RevisionChanges.Style.EDITS, true);
-        var rows = RevisionRows.of(stack.get(), services, clock.instant(), changes);
+        var rows = RevisionRows.of(stack.get(), services, clock.instant(), changes, UnaryOperator.identity());
         return Optional.of(new Value.Items(List.copyOf(rows)));
     }
 

@@ -153,7 +153,9 @@ public final class LogsCommand implements Callable<Integer>, ProjectCommand {
         } else if (timestamps) {
             stream.print(line.at() + " ");
         }
-        byte[] text = escaped(line.text().toArray());
+        byte[] text = raw
+                ? escaped(line.text().toArray())
+                : withColorsReset(escaped(line.text().toArray()));
         stream.write(text, 0, text.length);
         if (text.length == 0 || text[text.length - 1] != '\n') {
             stream.print('\n');
@@ -161,6 +163,12 @@ public final class LogsCommand implements Callable<Integer>, ProjectCommand {
         if (follow) {
             stream.flush();
         }
+    }
+
+    /** ISO 8859-1 preserves the bytes of any encoding. */
+    private static byte[] withColorsReset(byte[] bytes) {
+        return TerminalText.resetColors(new String(bytes, StandardCharsets.ISO_8859_1))
+                .getBytes(StandardCharsets.ISO_8859_1);
     }
 
     /** A line that needs no escaping keeps its bytes, whatever their encoding. */

@@ -13,11 +13,13 @@ import io.stackctl.cli.framework.StackNames;
 import io.stackctl.cli.framework.TerminalWidth;
 import io.stackctl.cli.listing.RevisionRows;
 import io.stackctl.cluster.Stack;
+import io.stackctl.template.TerminalText;
 import io.stackctl.template.Value;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.UnaryOperator;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -98,6 +100,8 @@ public final class HistoryCommand implements Callable<Integer>, ProjectCommand {
                 ? RevisionChanges.of(
                         client, found, list.isDefault() ? Style.EDITS : Style.FIELDS, values.showsValues(context))
                 : Map.of();
-        return RevisionRows.of(found, services, context.clock().instant(), changed);
+        // The default format of the changes is not a table, so nothing else keeps each field on its line.
+        UnaryOperator<String> text = changes && list.isDefault() ? TerminalText::singleLine : UnaryOperator.identity();
+        return RevisionRows.of(found, services, context.clock().instant(), changed, text);
     }
 }

@@ -10,6 +10,7 @@ import io.stackctl.event.ClusterEvent.Kind;
 import io.stackctl.inspect.Fields;
 import io.stackctl.template.GoTemplate;
 import io.stackctl.template.Json;
+import io.stackctl.template.TerminalText;
 import io.stackctl.template.Value;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -156,7 +157,7 @@ public final class EventsCommand implements Callable<Integer> {
         var text = event.message().isEmpty()
                 ? head
                 : head + "  " + event.message().lines().findFirst().orElse("");
-        return event.caller().isEmpty() ? text : text + "  (" + event.caller() + ")";
+        return TerminalText.singleLine(event.caller().isEmpty() ? text : text + "  (" + event.caller() + ")");
     }
 
     private static Value value(ClusterEvent event) {
