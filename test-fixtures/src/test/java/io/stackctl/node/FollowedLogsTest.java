@@ -9,6 +9,7 @@ import io.stackctl.cli.client.Requests;
 import io.stackctl.cluster.Phase;
 import io.stackctl.fixtures.Await;
 import io.stackctl.fixtures.SpecBuilder;
+import io.stackctl.fixtures.node.FakeRuntime;
 import io.stackctl.node.agent.ProcessCluster;
 import io.stackctl.node.limits.Limits;
 import io.stackctl.node.limits.LogLimits;
@@ -26,6 +27,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -166,5 +168,20 @@ class FollowedLogsTest {
         } finally {
             channel.shutdownNow();
         }
+    }
+
+    @Test
+    @Tag("slow")
+    void aNodeThatIsLostBeforeItRespondsIsReported() throws Exception {
+        write("one");
+        cluster.engine().hold(FakeRuntime.Verb.LOGS);
+        var now = new Requests.Logs("", List.of("web"), false, Optional.empty(), Optional.empty(), Optional.empty());
+        try (var feed = client.logs(now, warnings::add)) {
+            Await.until(
+                    "the node has the request", LIMIT, () -> cluster.engine().held(FakeRuntime.Verb.LOGS) > 0);
+            cluster.loseNode();
+            assertThat(feed.next()).isEmpty();
+        }
+        assertThat(warnings).anyMatch(warning -> warning.endsWith(" is not available"));
     }
 }

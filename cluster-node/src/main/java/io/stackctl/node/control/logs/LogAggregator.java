@@ -173,12 +173,16 @@ final class LogAggregator implements AutoCloseable {
                 .get(node)
                 .filter(stored -> stored.status().state() == Node.State.READY)
                 .isPresent();
-        var pending = pendingNodes.computeIfAbsent(
-                node, _ -> new PendingNode(lines.open(), Deadline.after(LogLimits.NODE_TIMEOUT)));
+        var pending = pending(node);
         if (!up || pending.deadline.hasExpired()) {
             markUnavailable(state, node);
             lines.end(pending.source);
         }
+    }
+
+    private PendingNode pending(NodeId node) {
+        return pendingNodes.computeIfAbsent(
+                node, _ -> new PendingNode(lines.open(), Deadline.after(LogLimits.NODE_TIMEOUT)));
     }
 
     /** Whether some nodes may still connect or reconnect. */
@@ -254,8 +258,19 @@ final class LogAggregator implements AutoCloseable {
                 draining.remove(stream);
                 // Tasks that are still running, or whose node returns, are requested again.
                 requestedTasks.removeAll(stream.tasks);
+                if (!options.getFollow()) {
+                    // The request must not end before the node has either responded again or been reported.
+                    var _ = pending(stream.node);
+                }
             }
         }
+        // Also covers a node whose tasks have been deleted, and are therefore not requested again.
+        pendingNodes.forEach((node, pending) -> {
+            if (!options.getFollow() && pending.deadline.hasExpired()) {
+                markUnavailable(state, node);
+                lines.end(pending.source);
+            }
+        });
     }
 
     private static boolean isRunning(ClusterState state, TaskKey key) {

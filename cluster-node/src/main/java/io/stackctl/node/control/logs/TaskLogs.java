@@ -96,9 +96,8 @@ public final class TaskLogs {
     /** Checks for lost nodes and, when following, for new tasks. */
     private void check(LogsRequest request, Principal principal, LogAggregator aggregator) throws InterruptedException {
         var state = publisher.state();
-        boolean expectsMore = request.getOptions().getFollow() || aggregator.hasPendingNodes();
         aggregator.check(state);
-        if (expectsMore) {
+        if (request.getOptions().getFollow() || aggregator.hasPendingNodes()) {
             try {
                 aggregator.requestLogs(state, targets(principal.visibleState(state), request));
             } catch (StatusException gone) {
