@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.e2e.LabCluster.TaskLine;
 import io.stackctl.fixtures.Await;
+import io.stackctl.fixtures.Commands;
 import io.stackctl.fixtures.engine.TestImages;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -76,6 +78,43 @@ class ClusterColocationTest {
         });
         assertJoined();
         assertThat(second).doesNotContainAnyElementsOf(first);
+    }
+
+    @Test
+    void sidecarsFollowAnOwnerThatDockerRestarts() {
+        deploy(NAMESPACES.formatted(1));
+        var before = assertJoined();
+        manager().good("exec", "pjl_web", "touch", "/kept");
+        TaskLine owner = running().values().stream()
+                .filter(task -> task.name().startsWith("pjl_vpn"))
+                .findFirst()
+                .orElseThrow();
+        String docker = Commands.path("docker", "docker.io");
+        String engine = LAB.cluster().member(owner.node()).host().engine().address();
+        String container = Commands.output(docker, "-H", engine, "ps", "-qf", "name=pjl_vpn")
+                .getFirst();
+
+        Commands.require(List.of(docker, "-H", engine, "restart", container));
+
+        Await.until(
+                "the sidecars serve in the new namespaces",
+                Duration.ofSeconds(30),
+                () -> manager()
+                                        .run(
+                                                "exec",
+                                                "pjl_monitor",
+                                                "timeout",
+                                                "2",
+                                                "wget",
+                                                "-q",
+                                                "-O",
+                                                "-",
+                                                "http://vpn:8080/")
+                                        .code()
+                                == 0
+                        && manager().run("status", "pjl").code() == 0);
+        assertThat(assertJoined()).containsExactlyInAnyOrderElementsOf(before);
+        manager().good("exec", "pjl_web", "test", "-e", "/kept");
     }
 
     /** Returns the IDs of the running tasks. */

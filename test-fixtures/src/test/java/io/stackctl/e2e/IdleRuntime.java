@@ -302,7 +302,9 @@ public final class IdleRuntime implements ContainerRuntime {
                 Optional.empty(),
                 "",
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                Optional.empty(),
+                List.of());
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.stackctl.node.agent.task.StaleImageCheck;
 import io.stackctl.node.agent.task.TaskContainer;
 import io.stackctl.node.agent.task.TaskRunner;
 import io.stackctl.node.docker.image.Images;
+import io.stackctl.spec.project.SharedNamespaces;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -57,6 +58,9 @@ final class RunnerSignals implements EngineWatch.Listener {
             runner.container().markStarted();
             runner.manualStop().onStarted();
         });
+        // A container that was restarted has new namespaces.
+        signal(runner ->
+                !SharedNamespaces.of(runner.instructions().assignment().spec()).isEmpty());
     }
 
     private Optional<TaskRunner> find(String task) {

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 
 /**
  * A container's state as the engine reports it.
@@ -28,6 +29,8 @@ import java.util.SortedMap;
  * @param runtime the name of its OCI runtime, which may be the engine's default; empty if unknown
  * @param finishedAt when its process last ended; absent if it never has, or if that is unknown
  * @param probe its health check, from its spec or its image
+ * @param startedAt when its process last started; absent if it never has, or if that is unknown
+ * @param namespaceOwners the IDs of the containers whose network, PID or IPC namespace it joins
  */
 public record ContainerState(
         String container,
@@ -50,7 +53,9 @@ public record ContainerState(
         Optional<String> stopSignal,
         String runtime,
         Optional<Instant> finishedAt,
-        Optional<HealthProbe> probe) {
+        Optional<HealthProbe> probe,
+        Optional<Instant> startedAt,
+        List<String> namespaceOwners) {
     /** A container's lifecycle state. */
     public enum Condition {
         CREATED,
@@ -75,10 +80,20 @@ public record ContainerState(
         labels = Immutable.sorted((Map<String, String>) labels);
         hostPorts = List.copyOf(hostPorts);
         networks = List.copyOf(networks);
+        namespaceOwners = List.copyOf(namespaceOwners);
         anonymousVolumes = Immutable.sorted((Map<String, String>) anonymousVolumes);
     }
 
     public Optional<String> label(String key) {
         return Optional.ofNullable(labels.get(key));
+    }
+
+    /** Returns the containers that the engine's namespace modes, such as {@code container:ID}, refer to. */
+    public static List<String> ownersIn(Stream<String> modes) {
+        String prefix = "container:";
+        return modes.filter(mode -> mode.startsWith(prefix))
+                .map(mode -> mode.substring(prefix.length()))
+                .distinct()
+                .toList();
     }
 }

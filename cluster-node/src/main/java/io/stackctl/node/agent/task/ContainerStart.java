@@ -6,7 +6,7 @@ import io.stackctl.node.docker.RuntimeFailure.Kind;
 import io.stackctl.view.TaskAssignment;
 import java.util.Optional;
 
-/** Starts a task's container, at most once. Used by one runner thread. */
+/** Starts a task's container: once, except for a {@link NamespaceRejoin}. Used by one runner thread. */
 final class ContainerStart {
     private final TaskRunnerContext context;
     private final EngineOutage outage;
@@ -66,6 +66,18 @@ final class ContainerStart {
         } finally {
             permit.get().close();
         }
+    }
+
+    /** Starts the exited container of a task that has not ended, unless the task has lost its lease. Returns whether it did. */
+    boolean runAgain(TaskAssignment task, ContainerState container) throws RuntimeFailure {
+        if (!context.leases().allowsStart(task)) {
+            return false;
+        }
+        context.sockets().beforeStart(task.spec().container());
+        context.leases().guards().guard(task, container);
+        outage.startRequested();
+        context.runtime().start(container.container());
+        return true;
     }
 
     /** A failed start may have run part of the way, so it is retried only if the container or one of its networks was pruned. */

@@ -23,6 +23,7 @@ public final class ManualStop {
 
     private static final String UNKNOWN_CALLER = "a client of the engine";
     private static final String BY_AGENT = "agent\n";
+    private static final String TO_REJOIN = "rejoin\n";
     private static final Logger LOG = LoggerFactory.getLogger(ManualStop.class);
 
     private final Path record;
@@ -48,6 +49,15 @@ public final class ManualStop {
     /** The engine's records do not tell the agent's stop from a client's, and the daemon may restart before it reports the exit. */
     synchronized void recordStopByAgent() {
         write(BY_AGENT);
+    }
+
+    /** Records that the agent has to start the container again, even if the daemon restarts first. */
+    synchronized void recordStopToRejoin() {
+        write(TO_REJOIN);
+    }
+
+    synchronized boolean wasStoppedToRejoin() {
+        return read().filter(TO_REJOIN::equals).isPresent();
     }
 
     /** For an exited container: who has stopped it, if anybody. */

@@ -106,6 +106,13 @@ public final class Statuses {
         return waiting(before, at, before.activity(), Optional.of(error), true);
     }
 
+    /** The agent restarts the container, which does not serve until then. */
+    static Status rejoining(Status before, Instant at) {
+        var error = new TaskError.Stopped(
+                "its node, which will start it in the new namespaces of the container that it joins");
+        return waiting(before, at, before.activity(), Optional.of(error), true);
+    }
+
     /** The task's container no longer exists. */
     static Status removed(Status before, Desired desired, Instant at) {
         return desired.compareTo(Desired.SHUTDOWN) >= 0

@@ -53,6 +53,7 @@ public final class TaskRunner implements Runnable {
     private final ForeignWriterWatch foreignWriters;
     private final WrittenStorageWatch storage;
     private final ManualStop manualStop;
+    private final NamespaceRejoin rejoin;
     private final TraefikRoute traefikRoute = new TraefikRoute();
     private final boolean newOnNode;
     private boolean adopted;
@@ -85,6 +86,7 @@ public final class TaskRunner implements Runnable {
         this.attached = AttachedStart.of(context, instructions.assignment(), inbox::signal);
         this.hooks = new TaskHooks(context, inbox::signal);
         this.tracker = new TaskStatusTracker(context.clock(), this::report, recorded);
+        this.rejoin = new NamespaceRejoin(context, tracker, starter, taskContainer.stopper(), manualStop);
         this.queue = new StartQueue(context, inbox, tracker);
         this.volumes = new TaskVolumes(context, tracker);
         this.foreignWriters = new ForeignWriterWatch(tracker);
@@ -359,6 +361,9 @@ public final class TaskRunner implements Runnable {
                 if (attached.isPresent()) {
                     attached.get().checkRunning(instructions.assignment(), container);
                 }
+                if (rejoin.stopIfStranded(instructions.assignment(), container)) {
+                    yield NextStep.NOW;
+                }
                 if (ProjectLifecycle.applies(instructions.assignment().spec())) {
                     manualStop.forget();
                 }
@@ -379,6 +384,10 @@ public final class TaskRunner implements Runnable {
                 && ended.phase() != Phase.ORPHANED
                 && container.condition() == Condition.EXITED
                 && !taskContainer.wasStoppedByAgent();
+        Optional<NextStep> rejoining = mayBeManual ? rejoin.resume(task, container) : Optional.empty();
+        if (rejoining.isPresent()) {
+            return rejoining.get();
+        }
         Optional<LastRun> run = mayBeManual ? context.runtime().lastRun(container.container()) : Optional.empty();
         if (endedAs(run, LastRun.Ending.NOT_ENDED)) {
             return NextStep.onSignalOrAfter(ManualStop.EVENT_DELAY);
@@ -392,6 +401,10 @@ public final class TaskRunner implements Runnable {
         }
         if (endedAs(run, LastRun.Ending.SIGNALED) && manualStop.awaitsEvent()) {
             return NextStep.onSignalOrAfter(ManualStop.EVENT_DELAY);
+        }
+        Optional<NextStep> killedWithOwner = mayBeManual ? rejoin.afterKill(task, container) : Optional.empty();
+        if (killedWithOwner.isPresent()) {
+            return killedWithOwner.get();
         }
         tracker.setStatus(ended);
         return NextStep.ON_SIGNAL;

@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /** Parses the engine's container inspect response. */
@@ -82,7 +83,10 @@ public final class ContainerReader {
                 text(json.path("Config").path("StopSignal")),
                 json.path("HostConfig").path("Runtime").asString(""),
                 time(state.path("FinishedAt")),
-                probe(json.path("Config")));
+                probe(json.path("Config")),
+                time(state.path("StartedAt")),
+                ContainerState.ownersIn(Stream.of("NetworkMode", "PidMode", "IpcMode")
+                        .map(key -> json.path("HostConfig").path(key).asString(""))));
     }
 
     private static Optional<HealthProbe> probe(JsonNode config) {
