@@ -28,8 +28,9 @@ import java.util.stream.Stream;
  */
 public final class PortCheck {
     private static final String REMEDY =
-            "nothing was changed: stop that program, publish a different port, or exclude the node with a "
-                    + "placement constraint";
+            "nothing was changed: if that program listens on one address only, publish the port on another address of the "
+                    + "node, as in ADDRESS:PORT:TARGET. Otherwise, publish a different port, exclude the node with a "
+                    + "placement constraint, or stop that program";
 
     private final Supplier<ClusterState> state;
     private final HostSurvey survey;

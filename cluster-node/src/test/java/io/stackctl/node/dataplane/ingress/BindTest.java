@@ -81,6 +81,21 @@ final class BindTest {
     }
 
     @Test
+    void aConflictNamesTheAddressOfTheProgramAndNotTheRequestedOne() throws IOException {
+        try (var _ = new DatagramSocket(port, InetAddress.ofLiteral("127.0.0.53"));
+                var _ = new ServerSocket(port, 1, InetAddress.ofLiteral("127.0.0.53"));
+                var _ = new ServerSocket(port, 1, InetAddress.ofLiteral("127.0.0.54"))) {
+            assertThat(Ports.probe(udp(port))).contains("port " + port + "/udp is in use (127.0.0.53)" + byUs());
+            assertThat(Ports.probe(
+                            new PublishedPort(Optional.of(InetAddress.ofLiteral("127.0.0.54")), port, Protocol.TCP)))
+                    .contains("port " + port + "/tcp is in use (127.0.0.54)" + byUs());
+            assertThat(Ports.probe(
+                            new PublishedPort(Optional.of(InetAddress.ofLiteral("127.0.0.1")), port, Protocol.UDP)))
+                    .isEmpty();
+        }
+    }
+
+    @Test
     void aUdpPortInUseIsReportedAndDoesNotTouchTcp() throws IOException {
         try (var other = new DatagramSocket(port)) {
             assertThat(proxy.use(List.of(frontend(udp(port), "dns"), frontend(tcp(port), "dns"))))
