@@ -126,7 +126,7 @@ final class DiscardedVolumes {
      * Quotes an argument for the shell, because the path may come from an untrusted image and the user will paste the
      * suggested command.
      */
-    private static String quoted(String argument) {
+    static String quoted(String argument) {
         return argument.matches("[A-Za-z0-9_./:-]+") ? argument : "'" + argument.replace("'", "'\\''") + "'";
     }
 }

@@ -92,6 +92,6 @@ final class WritableUploadLosses {
                 hostnames,
                 "volume " + upload.volume()
                         + " replaces the tasks' own copies, and changes on other nodes will be lost",
-                "stackctl cp " + upload.service() + ".SLOT:" + upload.path() + " DIRECTORY");
+                "stackctl cp " + DiscardedVolumes.quoted(upload.service() + ".SLOT:" + upload.path()) + " DIRECTORY");
     }
 }
