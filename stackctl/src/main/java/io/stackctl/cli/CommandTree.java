@@ -41,7 +41,7 @@ public final class CommandTree {
         return found;
     }
 
-    private static int skipOptions(String[] arguments, int from) {
+    static int skipOptions(String[] arguments, int from) {
         int index = from;
         while (index < arguments.length && arguments[index].startsWith("-")) {
             index += OPTIONS_WITH_VALUE.contains(arguments[index]) ? 2 : 1;

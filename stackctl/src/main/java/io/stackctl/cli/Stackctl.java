@@ -100,7 +100,8 @@ public final class Stackctl implements Callable<Integer> {
     static int run(CommandContext original, List<Hazard> refused, String... arguments) {
         var context =
                 TemplateOutput.withRelaxedEscaping(original.withArguments(List.of(arguments)), List.of(arguments));
-        var indexFile = System.getProperty(FastParser.PROPERTY);
+        context.globals().onCommandLine(() -> TypedCommand.parse(context, arguments));
+var indexFile = System.getProperty(FastParser.PROPERTY);
         try {
             var command = indexFile == null
                     ? Optional.<Callable<?>>empty()
@@ -130,7 +131,7 @@ public final class Stackctl implements Callable<Integer> {
     }
 
     private static Optional<String> composeAdvice(CommandContext context, String... arguments) {
-        return ComposeLine.advice(List.of(arguments), path -> {
+        return ComposeLine.advice(context, List.of(arguments), path -> {
             CommandLine command = CommandTree.build(context, path.toArray(String[]::new));
             for (String name : path) {
                 command = command.getSubcommands().getOrDefault(name, command);

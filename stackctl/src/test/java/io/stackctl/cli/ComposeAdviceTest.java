@@ -25,7 +25,7 @@ class ComposeAdviceTest {
             up -c a.yml --remove-orphans demo ~ stackctl up -c a.yml --prune demo
             up --project --pull missing ~ stackctl up --project --resolve-image changed
             up -d --timeout 30 ~ stackctl up -d --project
-            --context prod -f a.yml up --scale web=3 ~ COMPOSE_FILE=a.yml stackctl scale web=3 --context prod
+            --context prod -f a.yml up --scale web=3 ~ COMPOSE_FILE=a.yml stackctl scale --context prod web=3
             up -d --force-recreate web ~ stackctl restart web
             --dry-run up -d ~ stackctl diff --project
             -f a.yml deploy demo ~ stackctl deploy -c a.yml demo
@@ -41,6 +41,14 @@ class ComposeAdviceTest {
             exec --index 2 -T web ls -l ~ stackctl exec -T web.2 COMMAND
             cp --index 2 web:/a . ~ stackctl cp web.2:/a .
             down --remove-orphans ~ stackctl down
+            down -c a.yml -v ~ COMPOSE_FILE=a.yml stackctl down -v
+            exec --compose-file=a.yml web ls ~ COMPOSE_FILE=a.yml stackctl exec web COMMAND
+            up --remove-orphans web ~ stackctl up --project --service web
+            up --no-deps --force-recreate web ~ stackctl restart --no-deps web
+            up --project --service web --force-recreate ~ stackctl restart web
+            up --project --service web --force-recreate demo ~ stackctl restart demo_web
+            up -c a.yml --scale web=3 demo ~ COMPOSE_FILE=a.yml stackctl scale demo_web=3
+            -f a.yml -f b.yml -f a.yml up ~ stackctl up -c a.yml -c b.yml -c a.yml --project
             """)
     void theErrorHasTheLineToWriteInstead(String line, String instead) {
         assertThat(refused(line).lines()).contains("  " + instead);
@@ -104,7 +112,13 @@ class ComposeAdviceTest {
     @CsvSource({
         "up -d, up -d --project",
         "up -d web, up -d --project --service web",
-        "up a b, up --project --service SERVICE"
+        "up a b, up --project --service a --service b",
+        "up -d --no-deps --env-file prod.env --profile ops web, up -d --no-deps --env-file prod.env --profile ops --project --service web",
+        "up --no-deps, up --project",
+        "up --prune web, up --project --service web",
+        "stack up web, up --project --service web",
+        "up --service web staging, up --service web --project staging",
+        "diff --profile ops, diff --profile ops --project"
     })
     void upWithoutFilesIsShownWithProject(String line, String instead) {
         var run = CommandRun.withoutDaemon(line.split(" ", -1));

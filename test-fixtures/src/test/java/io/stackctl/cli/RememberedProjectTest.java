@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.Stack;
+import io.stackctl.fixtures.PrintedCommand;
 import io.stackctl.node.agent.ProcessCluster;
 import io.stackctl.spec.project.ProjectLifecycle;
 import java.io.IOException;
@@ -127,6 +128,26 @@ class RememberedProjectTest {
         assertThat(good(ProcessRun.of(cluster, "restart", "--detach", "site_web"))
                         .err())
                 .contains("as they were deployed");
+    }
+
+    @Test
+    void theHintOfARestartDeploysOnlyTheRestartedServices() throws Exception {
+        String file = """
+        services:
+          web: {image: 'app:1', volumes: ['./site.pem:/site.pem:ro'], depends_on: [db]}
+          db: {image: 'app:1', environment: [VERSION=%d]}
+        """;
+        write("site/site.pem", "old");
+        write("site/compose.yaml", file.formatted(1));
+        good(run("deploy", "--project", "--resolve-image", "never"));
+        write("site/site.pem", "new");
+        write("site/compose.yaml", file.formatted(2));
+
+        String warning = good(run("restart", "--detach", "web")).err();
+        ProcessRun deploy = good(run(PrintedCommand.in(warning, "deploy")));
+
+        assertThat(deploy.out()).contains("site_web").doesNotContain("site_db");
+        assertThat(good(run("restart", "--detach", "web")).err()).doesNotContain("stackctl deploy");
     }
 
     private boolean isProject(String name) {

@@ -259,6 +259,17 @@ class UndoTest {
     }
 
     @Test
+    void thePrintedCommandsKeepTheOtherOptions() throws IOException {
+        run(0, deploy("app:2", "second"));
+
+        String command = printedCommand(run(8, "rollback -m slow --to 1 shop"), "To keep");
+
+        assertThat(command).isEqualTo("rollback --to 1 --keep-secrets shop -m slow");
+        run(0, command);
+        assertThat(run(0, "history shop")).contains("slow");
+    }
+
+    @Test
     void returningToTheNewerSecretIsNoHazard() throws IOException {
         run(0, deploy("app:2", "second"));
         run(0, "rollback --accept secret:shop_key shop");

@@ -123,9 +123,12 @@ final class ComposeInput {
             return Optional.empty();
         }
         return Optional.of(readableProjectName()
-                .orElseThrow(() ->
-                        CommandException.error("cannot read the project's name from " + String.join(", ", fileNames)
-                                + "; specify the stack, or check the files with: stackctl validate --project")));
+                .orElseThrow(() -> CommandException.error("cannot read the project's name from "
+                        + String.join(", ", fileNames) + "; specify the stack, or check the files with: "
+                        + context.typedCommand()
+                                .forSameFiles("validate")
+                                .withFlag("--project")
+                                .text())));
     }
 
     /**

@@ -23,6 +23,13 @@ public final class FileSelection {
             description = "File of variables for interpolation, used instead of .env; may be repeated")
     private List<String> envFiles = new ArrayList<>();
 
+    public static FileSelection of(List<String> files, List<String> envFiles) {
+        var selection = new FileSelection();
+        selection.files.addAll(files);
+        selection.envFiles.addAll(envFiles);
+        return selection;
+    }
+
     public boolean hasFiles() {
         return !files.isEmpty();
     }

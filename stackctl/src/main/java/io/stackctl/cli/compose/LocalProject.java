@@ -36,6 +36,11 @@ public final class LocalProject {
         return input(context, files).isProjectNamed(stack);
     }
 
+    /** Whether the name is that of one of the project's services, and not also that of the project. */
+    public static boolean isOnlyService(CommandContext context, FileSelection files, String name) {
+        return serviceNames(context, files).contains(name.replace('.', '-')) && !isNamed(context, files, name);
+    }
+
     private static ComposeInput input(CommandContext context, FileSelection files) {
         return new ComposeInput(context, files.applyTo(new ComposeFileOption()), ComposeDialect.PROJECT);
     }

@@ -218,7 +218,7 @@ public final class StackInput {
         defined.addAll(file.services().keySet());
         selection.check(defined);
         if (profiles.containsKey(stack) && !selection.isPartial() && !files.isProjectNamed(stack)) {
-            refuseAmbiguousName(connection, stack, files.readableProjectName());
+            refuseAmbiguousName(context, connection, stack, files.readableProjectName());
         }
 
         var converted = files.convert(stack, file);
@@ -306,7 +306,8 @@ public final class StackInput {
     }
 
     /** The argument of {@code docker compose up} is a service, so a service's name must not silently create a stack. */
-    private void refuseAmbiguousName(SharedConnection connection, String name, Optional<String> projectName)
+    private void refuseAmbiguousName(
+            CommandContext context, SharedConnection connection, String name, Optional<String> projectName)
             throws CommandException, ClusterException, InterruptedException {
         var client = connection.client();
         var stacks =
@@ -318,8 +319,8 @@ public final class StackInput {
         }
         throw CommandException.error(
                 name + " is a service of this project, but the argument names a stack; nothing was changed"
-                        + "\nFor the service: stackctl deploy --project --service " + name
-                        + "\nFor a new stack: COMPOSE_PROJECT_NAME=" + name + " stackctl deploy --project");
+                        + "\nFor the service: " + ProjectHint.of(context.typedCommand())
+                        + "\nFor a new stack: " + ProjectHint.forNewStack(context.typedCommand(), name));
     }
 
     /** Makes the deploy start every stopped service that it includes, as {@code up} does. */

@@ -84,19 +84,28 @@ public final class AcceptOption {
     public static CommandException refusal(CommandContext context, List<Hazard> hazards) throws CommandException {
         boolean hasCommands =
                 hazards.stream().anyMatch(hazard -> !hazard.remedies().isEmpty());
-        String selection = context.globals().selectingOptions();
+        String others = otherOptions(context.typedCommand());
         List<Hazard> complete = hazards.stream()
                 .map(hazard -> new Hazard(
                         hazard.kind(),
                         hazard.subject(),
                         hazard.harm(),
                         hazard.remedies().stream()
-                                .map(command -> command + selection)
+                                .map(command -> context.onSameCluster(command + others))
                                 .toList()))
                 .toList();
         List<String> lines = hasCommands ? HazardText.lines(complete) : HazardText.withOptions(complete);
         return new CommandException(
                 "refused on " + context.describeCluster() + "; nothing was changed\n" + text(lines), hazards);
+    }
+
+    /** A remedy has its own target and choice. The user's other options, such as earlier tokens, still apply. */
+    private static String otherOptions(CommandHint typed) {
+        // The remedy for `service update --rollback` is another command, which lacks some of its options.
+        CommandHint others = typed.has("--rollback")
+                ? typed.keeping("--accept", "--detach", "--timeout")
+                : typed.without("--to", "--allow-pending", "--keep-secrets", "--host", "--context", "--certificate");
+        return others.optionsText();
     }
 
     /** The lines can hold paths and names from another user's deploy. */

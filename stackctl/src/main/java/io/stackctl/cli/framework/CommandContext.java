@@ -1,5 +1,6 @@
 package io.stackctl.cli.framework;
 
+import java.util.Objects;
 import io.stackctl.cli.ci.WorkflowCommands;
 import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.call.ClusterTarget;
@@ -167,11 +168,22 @@ public record CommandContext(
     public CommandContext inContext(String name) {
         var selection = new GlobalOptions();
         selection.context = name;
+selection.typedCommand = globals.typedCommand;
         return new CommandContext(terminal, environment, clock, connector, selection, arguments);
     }
 
     public CommandContext withArguments(List<String> line) {
         return new CommandContext(terminal, environment, clock, connector, globals, line);
+    }
+
+    /** The user's command line, from which every hint that restates it is built. */
+    public CommandHint typedCommand() {
+        return Objects.requireNonNull(globals.typedCommand, "no command line is being run").get();
+    }
+
+    /** Completes a suggested command with the options that selected the cluster, so that it reaches the same one. */
+    public String onSameCluster(String command) {
+        return command + globals.selectingOptions();
     }
 
     /** Hides the secrets that a message repeats from the command line or the CLI's variables. */

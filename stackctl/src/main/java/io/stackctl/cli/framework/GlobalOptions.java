@@ -12,6 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
@@ -27,6 +29,9 @@ public final class GlobalOptions {
     volatile boolean quiet;
 
     private volatile boolean plainProgress;
+
+    /** Parses the command line again. That is slow, so it is done only for a hint. */
+    volatile @Nullable Supplier<CommandHint> typedCommand;
 
     private final AtomicBoolean clusterNamed = new AtomicBoolean();
     private final Set<String> emptyOptions = new HashSet<>();
@@ -85,6 +90,11 @@ public final class GlobalOptions {
         if (value.isEmpty()) {
             emptyOptions.addAll(names);
         }
+    }
+
+    /** Receives the parser of the command line that is being run. */
+    public void onCommandLine(Supplier<CommandHint> parser) {
+        typedCommand = parser;
     }
 
     /** Whether the user asked for the complete output of builds, which {@code --progress plain} means in Docker too. */

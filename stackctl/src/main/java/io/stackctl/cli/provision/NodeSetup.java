@@ -7,6 +7,7 @@ import io.stackctl.cli.client.connection.HostAddress;
 import io.stackctl.cli.framework.AcceptOption;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
+import io.stackctl.cli.framework.CommandHint;
 import io.stackctl.cli.framework.ExitCode;
 import io.stackctl.cli.framework.NamedContexts;
 import io.stackctl.cli.provision.SetupPlan.Target;
@@ -132,7 +133,11 @@ public record NodeSetup(
             }
         }
         return new SetupPlanner(this, hosts, existing, problems)
-                .plan(Node.Role.MANAGER, new ReplaceOptions(), "and add hosts to it with stackctl node add");
+                .plan(
+                        Node.Role.MANAGER,
+                        new ReplaceOptions(),
+                        () -> addManagers(name),
+                        "and add hosts to it with stackctl node add");
     }
 
     private static List<String> describeCluster(String name, SetupPlan plan, boolean isRestore, boolean selects) {
@@ -161,7 +166,7 @@ public record NodeSetup(
         var problems = new Problems();
         var hosts = logins.inspect(addresses, problems);
         var plan = new SetupPlanner(this, hosts, ExistingCluster.read(cluster), problems)
-                .plan(role, replace, "or run stackctl swarm leave there");
+                .plan(role, replace, context::typedCommand, "or run stackctl swarm leave there");
         if (!approval.approve(context, plan.describe())) {
             return false;
         }
@@ -174,6 +179,10 @@ public record NodeSetup(
             throw resumableError(failure);
         }
         return true;
+    }
+
+    private static CommandHint addManagers(String contextName) {
+        return CommandHint.of("node", "add").withFlag("--manager").withOption("--context", contextName);
     }
 
     /** Fails if the context's host has left its cluster, as after a reinstallation. Its cluster may still be running. */
@@ -191,8 +200,10 @@ public record NodeSetup(
             if (!isNode && host.shell().address().equals(address)) {
                 throw CommandException.error("context \"" + name + "\" already exists, but its host " + host.name()
                         + " is not part of a cluster. Nothing was changed.\n"
-                        + "If the cluster has other managers, replace the host's old node in that context: stackctl node add --manager "
-                        + address + "\n"
+                        + "If the cluster has other managers, replace the host's old node in that context: "
+                        + addManagers(name)
+                                .withOperands(List.of(address.toString()))
+                                .text() + "\n"
                         + "If the context does not find them, first run stackctl context update " + name
                         + " --host ssh://MANAGER\n"
                         + "For a new, empty cluster, choose another name, or first run stackctl context rm --force "

@@ -1,5 +1,6 @@
 package io.stackctl.cli.provision;
 
+import io.stackctl.cli.framework.CommandHint;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodesNamed;
 import io.stackctl.report.ServiceState;
@@ -9,9 +10,14 @@ import io.stackctl.volume.VolumeMount;
 import io.stackctl.wire.HostLabels;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
-/** Finds the node that a host replaces, and reports why replacing it would be unsafe. */
-record ReplacementSearch(Host host, ExistingCluster cluster, Problems problems) {
+/**
+ * Finds the node that a host replaces, and reports why replacing it would be unsafe.
+ *
+ * @param nodeAdd the {@code node add} command for this cluster, with the user's options
+ */
+record ReplacementSearch(Host host, ExistingCluster cluster, Problems problems, Supplier<CommandHint> nodeAdd) {
     Optional<Replacement> find(ReplaceOptions options) {
         Optional<Node> found = options.node.isEmpty() ? recognize() : lookUp(options.node);
         if (found.isEmpty()) {
@@ -61,8 +67,11 @@ record ReplacementSearch(Host host, ExistingCluster cluster, Problems problems) 
             }
             String text = "has the " + (hasAddressOf(node) ? "address" : "name") + " of node "
                     + node.description().hostname()
-                    + ", which is down; to replace that node, run stackctl node add --replace "
-                    + node.id().value() + " " + host.shell().address();
+                    + ", which is down; to replace that node, run "
+                    + nodeAdd.get()
+                            .withOption("--replace", node.id().value())
+                            .withOperands(List.of(host.shell().address().toString()))
+                            .text();
             // The other managers would keep sending that manager's Raft traffic to this host.
             if (hasAddressOf(node) && node.role() == Node.Role.MANAGER) {
                 problems.add(host, text);

@@ -1,6 +1,7 @@
 package io.stackctl.cli.provision;
 
 import io.stackctl.cli.framework.CommandException;
+import io.stackctl.cli.framework.CommandHint;
 import io.stackctl.cluster.Node;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -9,6 +10,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Checks hosts against each other and against the cluster, and plans their setup. Changes nothing. */
 record SetupPlanner(NodeSetup setup, List<Host> hosts, ExistingCluster cluster, Problems problems) {
@@ -17,11 +19,11 @@ record SetupPlanner(NodeSetup setup, List<Host> hosts, ExistingCluster cluster, 
      *
      * @param memberAdvice ends the message for a host that belongs to another cluster
      */
-    SetupPlan plan(Node.Role role, ReplaceOptions replace, String memberAdvice)
+    SetupPlan plan(Node.Role role, ReplaceOptions replace, Supplier<CommandHint> nodeAdd, String memberAdvice)
             throws CommandException, InterruptedException {
         var replacements = new HashMap<Host, Replacement>();
         for (var host : hosts) {
-            new ReplacementSearch(host, cluster, problems)
+            new ReplacementSearch(host, cluster, problems, nodeAdd)
                     .find(replace)
                     .ifPresent(found -> replacements.put(host, found));
         }

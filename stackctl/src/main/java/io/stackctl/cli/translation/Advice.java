@@ -1,5 +1,8 @@
 package io.stackctl.cli.translation;
 
+import io.stackctl.cli.framework.CommandHint;
+import io.stackctl.cli.framework.CommandHint.Option;
+import java.util.function.Predicate;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -14,14 +17,9 @@ import picocli.CommandLine.Model.OptionSpec;
 
 /** Collects the parts of the line to write instead, and prints it. */
 final class Advice {
-    private static final Pattern NEEDS_NO_QUOTES = Pattern.compile("[\\w@%+=:,./-]+");
-
-    /** An option with its value, if it takes one. {@code name} is the long name, whichever was typed. */
-    private record Option(String name, List<String> words) {}
-
     private final Map<String, String> variables = new LinkedHashMap<>();
     private final List<Option> options = new ArrayList<>();
-    private final List<List<String>> nextCommands = new ArrayList<>();
+    private final List<String> counts = new ArrayList<>();
     private final Set<String> notes = new LinkedHashSet<>();
     private final Set<String> obstacles = new LinkedHashSet<>();
     private final Set<String> omittedOptions = new LinkedHashSet<>();
@@ -30,6 +28,7 @@ final class Advice {
     private String heading = "Write instead:";
     private String suffix = "";
     private boolean forStack;
+private boolean restarts;
 
     Advice(String command, List<String> arguments) {
         this.command = command;
@@ -91,8 +90,21 @@ final class Advice {
         suffix += " " + text;
     }
 
-    void thenRun(String next, List<String> itsArguments) {
-        nextCommands.add(Stream.concat(Stream.of(next), itsArguments.stream()).toList());
+    /** Follows the line with a restart of what it deploys. */
+    void thenRestart() {
+        restarts = true;
+    }
+
+    /** Follows the line with {@code scale}. {@code count} is as in {@code web=3}. */
+    void thenScale(String count) {
+        counts.add(count);
+    }
+
+    List<String> values(String name) {
+        return options.stream()
+                .filter(option -> option.name().equals(name))
+                .map(option -> option.words().getLast())
+                .toList();
     }
 
     void note(String sentence) {
@@ -109,25 +121,35 @@ final class Advice {
         if (!obstacles.isEmpty()) {
             return String.join("\n", obstacles);
         }
-        List<Option> wanted = options.stream()
-                .filter(option -> !omittedOptions.contains(option.name()))
-                .distinct()
-                .toList();
+        var wanted = new ArrayList<Option>();
+        for (Option option : options) {
+            // The order of repeated files and values matters, so only a flag is a duplicate.
+            if (!omittedOptions.contains(option.name()) && (option.words().size() > 1 || !wanted.contains(option))) {
+                wanted.add(option);
+            }
+        }
         var lines = new ArrayList<>(List.of(heading));
-        var words = new ArrayList<>(List.of(command.split(" ")));
-        wanted.stream().filter(option -> accepts(target, option)).forEach(option -> words.addAll(option.words()));
-        words.addAll(arguments);
-        lines.add(line(words, wanted.stream().filter(option -> !accepts(target, option))) + suffix);
+        lines.add(line(command, wanted, option -> accepts(target, option), arguments) + suffix);
         // A preview must not be followed by a change.
-        for (List<String> next : command.equals("diff") ? List.<List<String>>of() : nextCommands) {
-            var nextWords = new ArrayList<>(next);
-            wanted.stream()
-                    .filter(option -> isGlobal(target, option))
-                    .forEach(option -> nextWords.addAll(option.words()));
-            lines.add(line(nextWords, wanted.stream()));
+        if (restarts && !command.equals("diff")) {
+            List<String> services = values("--service");
+            lines.add(line(
+                    "restart",
+                    wanted,
+                    option -> isGlobal(target, option) || option.name().equals("--no-deps"),
+                    services.isEmpty() ? arguments : inStack(services)));
+        }
+        if (!counts.isEmpty() && !command.equals("diff")) {
+            lines.add(line("scale", wanted, option -> isGlobal(target, option), inStack(counts)));
         }
         lines.addAll(notes);
         return String.join("\n", lines);
+    }
+
+    /** Short names work only for the project's own stack. */
+    private List<String> inStack(List<String> services) {
+        String prefix = arguments.isEmpty() ? "" : arguments.getFirst() + "_";
+        return services.stream().map(prefix::concat).toList();
     }
 
     private static boolean accepts(CommandSpec target, Option option) {
@@ -140,9 +162,9 @@ final class Advice {
         return spec != null && spec.inherited();
     }
 
-    private String line(List<String> words, Stream<Option> unaccepted) {
+    private String line(String name, List<Option> wanted, Predicate<Option> accepted, List<String> operands) {
         var all = new LinkedHashMap<>(variables);
-        unaccepted.forEach(option -> {
+        wanted.stream().filter(accepted.negate()).forEach(option -> {
             String value = option.words().getLast();
             switch (option.name()) {
                 case "--compose-file" -> all.merge("COMPOSE_FILE", value, (first, next) -> first + ":" + next);
@@ -153,13 +175,6 @@ final class Advice {
                 }
             }
         });
-        Stream<String> assignments = all.entrySet().stream().map(each -> each.getKey() + "=" + quote(each.getValue()));
-        Stream<String> call =
-                Stream.concat(Stream.of("stackctl"), words.stream().map(Advice::quote));
-        return Stream.concat(assignments, call).collect(Collectors.joining(" ", "  ", ""));
-    }
-
-    static String quote(String word) {
-        return NEEDS_NO_QUOTES.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
+        return "  " + new CommandHint(all, List.of(name.split(" ")), wanted.stream().filter(accepted).toList(), operands).text();
     }
 }

@@ -1,5 +1,9 @@
 package io.stackctl.cli.translation;
 
+import io.stackctl.cli.framework.CommandContext;
+import io.stackctl.cli.compose.FileSelection;
+import io.stackctl.cli.compose.LocalProject;
+import io.stackctl.cli.compose.ProjectHint;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -40,9 +44,9 @@ final class ComposeCommands {
     }
 
     /** Applies the command's meaning in Compose to advice that already has the flags. */
-    static void apply(String command, Advice advice) {
+    static void apply(CommandContext context, String command, Advice advice) {
         switch (command) {
-            case "up" -> deployProject(advice);
+            case "up" -> deployProject(context, advice);
             case "config" -> readProject(advice);
             case "down" -> removeProject(advice);
             case "ps" -> selectServices(advice);
@@ -56,14 +60,34 @@ final class ComposeCommands {
         }
     }
 
-    /** With {@code --project} as typed, the argument already names a stack. */
-    private static void deployProject(Advice advice) {
-        if (advice.hasOption("--project") || advice.isForStack()) {
-            return;
+    private static void deployProject(CommandContext context, Advice advice) {
+        if (!namesStack(context, advice)) {
+            advice.addOption("--project");
+            advice.arguments().forEach(service -> advice.addOption("--service", service));
+            advice.useArguments(List.of());
+        } else if (!advice.isForStack()) {
+            advice.addOption("--project");
         }
-        advice.addOption("--project");
-        advice.arguments().forEach(service -> advice.addOption("--service", service));
-        advice.useArguments(List.of());
+        if (!advice.hasOption("--service")) {
+            advice.omitOption("--no-deps");
+        } else if (advice.hasOption("--prune")) {
+            advice.omitOption("--prune");
+            advice.note(ProjectHint.WITHOUT_PRUNE);
+        }
+    }
+
+    /** Compose's arguments are services. With an option that only stackctl has, a single argument can be a stack. */
+    private static boolean namesStack(CommandContext context, Advice advice) {
+        if (!advice.hasOption("--project") && advice.isForStack()) {
+            return true;
+        }
+        if (advice.arguments().size() != 1) {
+            return false;
+        }
+        var files = FileSelection.of(advice.values("--compose-file"), advice.values("--env-file"));
+        return advice.hasOption("--service")
+                || (advice.hasOption("--project")
+                        && !LocalProject.isOnlyService(context, files, advice.arguments().getFirst()));
     }
 
     private static void readProject(Advice advice) {

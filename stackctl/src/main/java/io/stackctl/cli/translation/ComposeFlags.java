@@ -1,5 +1,6 @@
 package io.stackctl.cli.translation;
 
+import io.stackctl.cli.framework.CommandHint;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,7 +50,7 @@ final class ComposeFlags {
             new Row("--remove-orphans", option("--prune")),
             new Row("--pull=", withValue(ComposeFlags::resolveImages)),
             new Row("--force-recreate --always-recreate-deps", (advice, _, _) -> restartAfterward(advice)),
-            new Row("--scale=", withValue((advice, count) -> advice.thenRun("scale", List.of(count)))),
+            new Row("--scale=", withValue(Advice::thenScale)),
             new Row("--no-build", note("A deploy builds every service that has a build section.")),
             new Row("--no-recreate", missing("To start the deployed services unchanged, run: stackctl start")),
             new Row("--no-start", missing("A deploy starts what it creates.")),
@@ -69,7 +70,7 @@ final class ComposeFlags {
             new Row("--images", (advice, _, _) -> query(advice, ".services[].image | select(. != null)")),
             new Row("-q --quiet", (advice, _, _) -> advice.useCommand("validate")),
             new Row("--no-interpolate", option("--skip-interpolation")),
-            new Row("-o= --output=", withValue((advice, file) -> advice.append("> " + Advice.quote(file)))),
+            new Row("-o= --output=", withValue((advice, file) -> advice.append("> " + CommandHint.quote(file)))),
             new Row(
                     "--environment --format= --hash= --lock-image-digests --models --no-consistency --no-env-resolution "
                             + "--no-normalize --no-path-resolution --profiles --resolve-image-digests --variables",
@@ -145,6 +146,10 @@ final class ComposeFlags {
             "--build-arg= --builder= -m= --memory= --ssh= --policy= --format= --index= --protocol= -s= --signal= --scale=",
             UNNECESSARY);
 
+    /** The commands that find the project's stack or services by its files, but have no option that names them. */
+    private static final List<String> WITHOUT_FILE_OPTION = List.of(
+            "attach", "cp", "down", "exec", "history", "logs", "ps", "restart", "rollback", "scale", "services", "start", "status", "stop", "top");
+
     private ComposeFlags() {}
 
     /** A flag that Compose accepts before the command. */
@@ -153,6 +158,9 @@ final class ComposeFlags {
     }
 
     static Optional<Flag> of(String command, String name) {
+        if (List.of("-c", "--compose-file").contains(name) && WITHOUT_FILE_OPTION.contains(command)) {
+            return global("--file");
+        }
         return find(Stream.concat(BY_COMMAND.getOrDefault(command, List.of()).stream(), GLOBAL.stream()), name);
     }
 
@@ -204,11 +212,11 @@ final class ComposeFlags {
     private static void restartAfterward(Advice advice) {
         // A restart must not overtake the deploy.
         advice.omitOption("--detach");
-        advice.thenRun("restart", advice.arguments());
+        advice.thenRestart();
     }
 
     private static void query(Advice advice, String expression) {
-        advice.append("| yq -r " + Advice.quote(expression));
+        advice.append("| yq -r " + CommandHint.quote(expression));
     }
 
     private static void listNames(Advice advice, String command) {

@@ -1,5 +1,6 @@
 package io.stackctl.cli.translation;
 
+import io.stackctl.cli.framework.CommandContext;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -33,9 +34,10 @@ public final class ComposeLine {
      *
      * @param commands returns the command with the given path, or the root command if there is none
      */
-    public static Optional<String> advice(List<String> line, Function<List<String>, CommandSpec> commands) {
+    public static Optional<String> advice(
+            CommandContext context, List<String> line, Function<List<String>, CommandSpec> commands) {
         var reader = new ComposeLine(line, commands);
-        return reader.read() && reader.usesCompose ? Optional.of(reader.translate()) : Optional.empty();
+        return reader.read() && reader.usesCompose ? Optional.of(reader.translate(context)) : Optional.empty();
     }
 
     private boolean read() {
@@ -58,10 +60,9 @@ public final class ComposeLine {
             return readCommand(word);
         }
         arguments.add(word);
-        if (WITH_CONTAINER_COMMAND.contains(command) && !unread.isEmpty()) {
-            // The container's command may hold a password, which must not reach a log.
+        if (WITH_CONTAINER_COMMAND.contains(command)) {
+            arguments.addAll(unread);
             unread.clear();
-            arguments.add("COMMAND");
         }
         return ComposeCommands.isMissing(command) || spec.subcommands().isEmpty();
     }
@@ -106,7 +107,7 @@ public final class ComposeLine {
                 flags.add(advice -> foreign.get().replacement().apply(advice, name, value));
             }
         } else if (own != null) {
-            keep(own, takesValue ? List.of(name, shown(own, value)) : List.of(isCluster ? name : word));
+            keep(own, takesValue ? List.of(name, value) : List.of(isCluster ? name : word));
         }
         return true;
     }
@@ -120,11 +121,6 @@ public final class ComposeLine {
 
     private String readValue(String attached) {
         return attached.isEmpty() ? unread.removeFirst() : attached.replaceFirst("^=", "");
-    }
-
-    /** The value of a variable may be a password. */
-    private static String shown(OptionSpec option, String value) {
-        return option.longestName().equals("--env") ? value.replaceFirst("(?s)=.*", "=VALUE") : value;
     }
 
     /** Both tools have {@code --timeout}, but only Compose's takes a number without a unit. */
@@ -142,10 +138,10 @@ public final class ComposeLine {
                 : ComposeFlags.of(command, name);
     }
 
-    private String translate() {
+    private String translate(CommandContext context) {
         var advice = new Advice(command, List.copyOf(arguments));
         flags.forEach(flag -> flag.accept(advice));
-        ComposeCommands.apply(command, advice);
+        ComposeCommands.apply(context, command, advice);
         return advice.text(commands.apply(List.of(advice.command().split(" "))));
     }
 }

@@ -12,6 +12,7 @@ import io.stackctl.cli.client.connection.HostAddress;
 import io.stackctl.cli.framework.AcceptOption;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
+import io.stackctl.cli.framework.CommandHint;
 import io.stackctl.cli.framework.GlobalOptions;
 import io.stackctl.cli.framework.Terminal;
 import io.stackctl.cluster.Node;
@@ -121,6 +122,7 @@ final class FakeHosts implements AutoCloseable {
                 InstantSource.fixed(NOW),
                 _ -> host("a").connect(),
                 new GlobalOptions());
+        context.globals().onCommandLine(() -> CommandHint.of("node", "add").withOption("--interface", "eth1"));
         packages.path = directory.toString();
         packages.carriedDirectory = Optional.empty();
         approval.yes = true;

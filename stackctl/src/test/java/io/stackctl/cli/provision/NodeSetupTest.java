@@ -391,7 +391,7 @@ class NodeSetupTest {
 
         hosts.follow("b", message, "context update", "MANAGER -> b");
         assertThat(hosts.context.host()).hasToString("ssh://b");
-        addManager(PrintedCommand.in(message, "node add --manager")[3]);
+        addManager(PrintedCommand.in(message, "node add --manager --context")[5]);
         assertThat(hosts.changes).containsExactly("install a", "join MANAGER 10.1.0.1");
     }
 

@@ -82,7 +82,7 @@ class ReplacementTest {
         hosts.host("d").facts = "hostname=c";
         hosts.approval.dryRun = true;
         assertThat(hosts.add("d", ""))
-                .contains("become a worker", "--replace old-c ssh://d")
+                .contains("become a worker", "node add --interface eth1 --replace old-c ssh://d")
                 .doesNotContain("removed");
         hosts.approval.dryRun = false;
         hosts.add("d", "old-c");

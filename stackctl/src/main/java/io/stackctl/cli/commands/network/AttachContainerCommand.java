@@ -2,6 +2,7 @@ package io.stackctl.cli.commands.network;
 
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
+import io.stackctl.cli.framework.CommandHint;
 import io.stackctl.cli.framework.SpecCustomizer;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -40,6 +41,7 @@ public final class AttachContainerCommand implements Callable<Integer>, SpecCust
         }
     }
 
+    private final CommandContext context;
     private final ConnectAction action;
 
     @Parameters(index = "0", paramLabel = "NETWORK", description = "Name of the network")
@@ -49,6 +51,7 @@ public final class AttachContainerCommand implements Callable<Integer>, SpecCust
     private String container = "";
 
     public AttachContainerCommand(CommandContext context, ConnectAction action) {
+        this.context = context;
         this.action = action;
     }
 
@@ -64,7 +67,8 @@ public final class AttachContainerCommand implements Callable<Integer>, SpecCust
     @Override
     public Integer call() throws CommandException {
         throw CommandException.error("network " + action.verb + " applies to individual containers such as " + container
-                + ", but cluster networks are attached to services; use: stackctl service update " + action.flag + " "
-                + network + " SERVICE");
+                + ", but cluster networks are attached to services; use: "
+                + context.onSameCluster(
+                        "stackctl service update " + action.flag + " " + CommandHint.quote(network) + " SERVICE"));
     }
 }

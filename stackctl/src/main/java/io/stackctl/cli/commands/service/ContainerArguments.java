@@ -1,5 +1,6 @@
 package io.stackctl.cli.commands.service;
 
+import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
 import java.util.List;
 
@@ -18,14 +19,15 @@ final class ContainerArguments {
     /**
      * Returns the command for {@code exec}. It runs without an entrypoint, so the first argument must name a program.
      */
-    static List<String> program(String target, List<String> arguments) throws CommandException {
+    static List<String> program(CommandContext context, List<String> arguments) throws CommandException {
         var command = withoutSeparator(arguments);
         if (command.isEmpty()) {
-            throw CommandException.error("no command after --: use stackctl exec " + target + " -- COMMAND");
+            throw CommandException.error(
+                    "no command after --: use " + context.typedCommand().text());
         }
         if (command.size() == arguments.size() && command.getFirst().startsWith("-")) {
-            throw CommandException.error("options must come before the service or task: use stackctl exec "
-                    + command.getFirst() + " ... " + target + " COMMAND");
+            throw CommandException.error("options must come before the service or task: use "
+                    + context.typedCommand().withFlag("OPTIONS").text());
         }
         return command;
     }

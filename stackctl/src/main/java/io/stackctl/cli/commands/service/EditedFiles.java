@@ -8,6 +8,7 @@ import io.stackctl.cli.compose.ServiceInFile;
 import io.stackctl.cli.compose.StackInput;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
+import io.stackctl.cli.framework.CommandHint;
 import io.stackctl.cli.framework.Terminal;
 import io.stackctl.plan.PlanStep;
 import io.stackctl.report.ServiceState;
@@ -45,16 +46,30 @@ final class EditedFiles {
         for (var entry : byStack.entrySet()) {
             Optional<List<String>> edited = find(context, client, entry.getKey(), entry.getValue());
             if (edited.isEmpty()) {
-                notices.add(
-                        "Note: a restart uses the files of " + entry.getKey()
-                                + " as they were deployed; to apply an edit, go to the project's directory and run: stackctl deploy");
+                notices.add("Note: a restart uses the files of " + entry.getKey()
+                        + " as they were deployed; to apply an edit, go to the project's directory and run: "
+                        + deployCommand(context, entry.getKey(), entry.getValue()));
             } else if (!edited.get().isEmpty()) {
                 notices.add(TerminalText.singleLine(
                         "WARNING: the tasks keep the deployed version of " + String.join(", ", edited.get())
-                                + ", which differs from this directory's; to apply the edit, run: stackctl deploy"));
+                                + ", which differs from this directory's; to apply the edit, run: "
+                                + deployCommand(context, entry.getKey(), entry.getValue())));
             }
         }
         return notices;
+    }
+
+    /** A user who has restarted some services must not be led to deploy the pending changes of the others. */
+    private static String deployCommand(CommandContext context, String stack, List<ServiceState> services) {
+        List<String> named = context.typedCommand().operands();
+        CommandHint deploy = CommandHint.of("deploy");
+        if (!named.isEmpty() && !named.contains(stack)) {
+            for (ServiceState service : services) {
+                deploy = deploy.withOption("--service", service.shortName());
+            }
+            deploy = deploy.withFlag("--no-deps");
+        }
+        return context.onSameCluster(deploy.withOperands(List.of(stack)).text());
     }
 
     /** Empty if the files cannot be compared, which must not keep a service from restarting. */

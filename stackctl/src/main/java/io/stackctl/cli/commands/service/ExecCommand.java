@@ -59,7 +59,7 @@ public final class ExecCommand implements Callable<Integer>, SpecCustomizer {
 
     @Override
     public Integer call() throws Exception {
-        var program = ContainerArguments.program(target, command);
+        var program = ContainerArguments.program(context, command);
         var streams = streamOptions.resolve(context.terminal(), StreamOptions.Form.EXEC);
         try (var client = context.connect()) {
             String name = LocalProject.service(context, client, target);

@@ -1,5 +1,6 @@
 package io.stackctl.cli.commands.stack;
 
+import io.stackctl.cli.compose.ProjectHint;
 import io.stackctl.cli.build.ProjectImages;
 import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.Requests;
@@ -170,7 +171,7 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand, G
     @Override
     public Optional<String> extraArgumentHint() {
         if (isUpWithoutFiles()) {
-            return Optional.of(upProjectHint() + " --service SERVICE");
+            return Optional.of(projectHint());
         }
         return Optional.of("To deploy only some services, name each with --service")
                 .filter(_ -> input.isProject());
@@ -178,20 +179,15 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand, G
 
     @Override
     public Optional<String> missingArgumentHint() {
-        if (isUpWithoutFiles()) {
-            return Optional.of(upProjectHint());
-        }
-        return Optional.of("For a Compose project in this directory, run: stackctl deploy --project")
-                .filter(_ -> input.selectsNothing());
+        return input.selectsNothing() ? Optional.of(projectHint()) : Optional.empty();
     }
 
     private boolean isUpWithoutFiles() {
         return invokedAsUp && input.selectsNothing();
     }
 
-    /** Keeps the name {@code up}, because {@code deploy --detach} would not wait for the containers. */
-    private String upProjectHint() {
-        return "For a Compose project in this directory, run: stackctl up" + (wait.detach ? " -d" : "") + " --project";
+    private String projectHint() {
+        return ProjectHint.inThisDirectory(context.typedCommand());
     }
 
     @Override
@@ -271,7 +267,7 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand, G
         try {
             if (isUpWithoutFiles() && !input.projectName(context).equals(Optional.of(stack))) {
                 throw CommandException.error("specify a Compose file (with --compose-file), or use --project\n"
-                        + upProjectHint() + " --service " + stack);
+                        + projectHint());
             }
             return input.prepare(context, connection, stack, allowPending || wait.detach, message, settings);
         } catch (CommandException | ClusterException refused) {

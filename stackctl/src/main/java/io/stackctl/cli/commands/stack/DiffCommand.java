@@ -6,6 +6,7 @@ import io.stackctl.cli.client.Requests;
 import io.stackctl.cli.client.connection.ClassPreloading;
 import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.compose.PreparedDeploy;
+import io.stackctl.cli.compose.ProjectHint;
 import io.stackctl.cli.compose.SharedConnection;
 import io.stackctl.cli.compose.StackInput;
 import io.stackctl.cli.framework.AcceptOption;
@@ -94,8 +95,9 @@ public final class DiffCommand implements Callable<Integer>, ProjectCommand, Gro
 
     @Override
     public Optional<String> missingArgumentHint() {
-        return Optional.of("For a Compose project in this directory, run: stackctl diff --project")
-                .filter(_ -> input.selectsNothing());
+        return input.selectsNothing()
+                ? Optional.of(ProjectHint.inThisDirectory(context.typedCommand()))
+                : Optional.empty();
     }
 
     @Override

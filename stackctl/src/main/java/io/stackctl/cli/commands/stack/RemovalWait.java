@@ -27,6 +27,7 @@ public final class RemovalWait {
     private final WaitOptions options;
     private final Deadline deadline;
     private RemoveStacksReply removed = RemoveStacksReply.getDefaultInstance();
+    private boolean isTypedCommand;
 
     public RemovalWait(CommandContext context, ClusterClient client, WaitOptions options) {
         this.context = context;
@@ -35,16 +36,20 @@ public final class RemovalWait {
         this.deadline = Deadline.after(options.timeLimit());
     }
 
-    /** A stack that the reply did not find is reported as removed only if an earlier removal of it is still in progress. */
+    /**
+     * For the removal that the user typed. A stack that the reply did not find is reported as removed only if an earlier
+     * removal of it is still in progress.
+     */
     RemovalWait after(RemoveStacksReply reply) {
         removed = reply;
+        isTypedCommand = true;
         return this;
     }
 
     public ExitCode run(List<String> stacks, Revision revision) throws ClusterException, InterruptedException {
         for (String stack : stacks) {
             var printer = options.printer(context, stack);
-            try (var _ = new Interruption(() -> onInterrupt(stack));
+            try (var _ = new Interruption(() -> onInterrupt(stack, stacks));
                     var feed = client.watch(stack, true)) {
                 ExitCode code = await(stack, revision, feed, printer);
                 if (code != ExitCode.SUCCESS) {
@@ -133,10 +138,14 @@ public final class RemovalWait {
         return true;
     }
 
-    private void onInterrupt(String stack) {
+    /** The volumes are deleted only after the wait, so the repeated command must keep {@code --volumes}. */
+    private void onInterrupt(String stack, List<String> stacks) {
+        String again = isTypedCommand
+                ? context.typedCommand().withOperands(stacks).text()
+                : context.onSameCluster("stackctl rm " + stack);
         context.terminal()
                 .err()
                 .println("\ninterrupted: the removal of " + stack
-                        + " continues in the cluster. Wait for it again with: stackctl rm " + stack);
+                        + " continues in the cluster. Wait for it again with: " + context.hideSecrets(again));
     }
 }

@@ -96,8 +96,8 @@ public final class RemoveStacksCommand implements Callable<Integer>, ProjectComm
         // An unset variable in a script looks like an omitted stack name, and must not delete the volumes of the
         // project in the working directory.
         if (fromProject && volumes && yes) {
-            throw CommandException.error("to delete volumes without confirmation, name the stack: stackctl "
-                    + (invokedAsDown ? "down" : "rm") + " --volumes --yes " + stacks.getFirst());
+            throw CommandException.error("to delete volumes without confirmation, name the stack: "
+                    + context.typedCommand().withOperands(stacks).text());
         }
         try (var client = context.connect()) {
             if (fromProject) {
@@ -127,7 +127,8 @@ public final class RemoveStacksCommand implements Callable<Integer>, ProjectComm
                     .toList();
             if (!kept.isEmpty()) {
                 context.printNotice((kept.size() == 1 ? "kept volume " : "kept volumes ") + String.join(", ", kept)
-                        + "; to delete the data, run: stackctl rm --volumes " + String.join(" ", stacks));
+                        + "; to delete the data, run: "
+                        + context.onSameCluster("stackctl rm --volumes " + String.join(" ", stacks)));
             }
         } catch (ClusterException _) {
             // The removal has succeeded, even if this manager or role cannot list volumes.
@@ -151,7 +152,8 @@ public final class RemoveStacksCommand implements Callable<Integer>, ProjectComm
         }
         if (!volumeRemoval.keptBinds().isEmpty()) {
             context.printNotice("kept the data of bind mounts in " + String.join(", ", volumeRemoval.keptBinds())
-                    + "; to delete it, run: stackctl rm --volumes " + String.join(" ", stacks));
+                    + "; to delete it, run: "
+                    + context.onSameCluster("stackctl rm --volumes " + String.join(" ", stacks)));
         }
         return code;
     }

@@ -59,7 +59,7 @@ record StackRemoval(CommandContext context, List<String> stacks, LockOption lock
         context.printNotice("Nothing found in stack: " + stack + StackNames.didYouMean(client, stack));
         LocalProject.expand(context, client, stack)
                 .ifPresent(service ->
-                        context.printNotice("To remove the project's service, run: stackctl service rm " + service));
+                        context.printNotice("To remove the project's service, run: " + context.onSameCluster("stackctl service rm " + service)));
     }
 
     private void printRemoved(RemoveStacksReply removed, String stack) {
