@@ -2,6 +2,7 @@ package io.stackctl.plan;
 
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Node;
+import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
@@ -14,30 +15,43 @@ import io.stackctl.spec.ServiceSpec;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Recognizes a service that is down because of its own tasks, as opposed to a stop or the loss of a node. */
-final class FailingTasks {
-    private final ClusterState state;
+public final class FailingTasks {
+    private final Function<NodeId, Optional<Node>> nodes;
     private final Service service;
     private final ServiceSpec spec;
     private final Instant now;
 
-    private FailingTasks(ClusterState state, Service service, Instant now) {
-        this.state = state;
+    private FailingTasks(Function<NodeId, Optional<Node>> nodes, Service service, ServiceSpec spec, Instant now) {
+        this.nodes = nodes;
         this.service = service;
-        this.spec = state.spec(service);
+        this.spec = spec;
         this.now = now;
     }
 
     /** The failing task of each slot that has one. Empty if any replica works, or may still work on a lost node. */
     static List<Task> ifNoneWorks(ClusterState state, Service service, Instant now) {
-        return new FailingTasks(state, service, now).find();
+        return new FailingTasks(state.nodes()::get, service, state.spec(service), now)
+                .find(SlotTasks.all(state.tasks().of(service.id())));
     }
 
-    private List<Task> find() {
-        List<SlotTasks> tasksBySlot = SlotTasks.all(state.tasks().of(service.id())).stream()
-                .filter(SlotTasks::inUse)
-                .toList();
+    /** The same, for a client that has only what a manager reports. */
+    public static List<Task> ifNoneWorks(
+            Service service, ServiceSpec spec, List<Task> tasks, List<Node> nodes, Instant now) {
+        return new FailingTasks(
+                        id -> nodes.stream()
+                                .filter(node -> node.id().equals(id))
+                                .findFirst(),
+                        service,
+                        spec,
+                        now)
+                .find(SlotTasks.all(tasks));
+    }
+
+    private List<Task> find(List<SlotTasks> slots) {
+        List<SlotTasks> tasksBySlot = slots.stream().filter(SlotTasks::inUse).toList();
         if (service.stopped()
                 || !SlotHealth.isLongRunning(spec)
                 || tasksBySlot.stream().anyMatch(this::works)) {
@@ -86,7 +100,7 @@ final class FailingTasks {
 
     private boolean isOnReadyNode(Task task) {
         return task.node()
-                .flatMap(state.nodes()::get)
+                .flatMap(nodes)
                 .filter(node -> node.status().state() == Node.State.READY)
                 .isPresent();
     }

@@ -1,5 +1,7 @@
 package io.stackctl.cli;
 
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.Grant;
@@ -142,7 +144,7 @@ class ProjectServicesTest {
     void anAmbiguousNameIsRefusedAndBothSpellingsWork() {
         assertThat(run(1, UP + " db").err())
                 .contains(
-                        "stackctl deploy --project --service db", "COMPOSE_PROJECT_NAME=db stackctl deploy --project");
+                        "stackctl " + UP + " --service db\n", "COMPOSE_PROJECT_NAME=db stackctl " + UP + "\n");
         run(1, UP + " tool");
         assertThat(run(1, UP + " web db").err()).contains("--service");
         assertThat(run(1, UP + " --service wep").err()).contains("did you mean web?");
@@ -221,6 +223,49 @@ class ProjectServicesTest {
         assertThat(container("new").command().environment()).contains("V=2");
         assertThat(container("new").configs()).isEqualTo(container("shop_web").configs());
         assertThat(service("web").spec()).isEqualTo(before.spec());
+        assertThat(history()).hasSize(1);
+    }
+
+    private static String withDatabase(String image, String rest) {
+        return """
+                services:
+                  db: {<<: *app, image: '%s', restart: always}
+                  cache: {<<: *app, depends_on: [db], %s}
+                  web: {<<: *app, depends_on: [cache], %s}
+                  tool: {<<: *app, depends_on: [db], profiles: [tools]}
+                """.formatted(image, rest, rest);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"web", "tool"})
+    void runWithBuildFirstDeploysTheRepairOfAFailingDependency(String service) throws IOException {
+        write(withDatabase("app:1", "environment: [V=1]"));
+        run(0, UP);
+        write(withDatabase("missing:1", "environment: [V=1]"));
+        run(4, UP + " --on-failure pause");
+        var others = List.of(service("cache").spec(), service("web").spec());
+        
+
+        
+
+        write(withDatabase("app:2", "environment: [V=2]"));
+        run(0, "run -d --build --no-deps web");
+        assertThat(container("shop_db").image()).isEqualTo("missing:1");
+        assertThat(run(0, "run -d --build " + service).err()).contains("Deploying db first");
+
+        assertThat(services()).contains("db,app:2,1/1");
+        assertThat(List.of(service("cache").spec(), service("web").spec())).isEqualTo(others);
+        run(0, UP);
+    }
+
+    @Test
+    void runWithBuildLeavesAWorkingDependencyAsItIs() throws IOException {
+        write(withDatabase("app:1", "environment: [V=1]"));
+        run(0, UP);
+        write(withDatabase("app:2", "environment: [V=2]"));
+
+        run(0, "run -d --build web");
+
         assertThat(history()).hasSize(1);
     }
 

@@ -95,7 +95,7 @@ public final class RestartCommand implements Callable<Integer>, ProjectCommand {
         for (String name : services) {
             // The service may have changed while its dependencies restarted.
             ServiceState live = ServiceNames.find(client, name);
-            RestartPlan.requireRestartable(live);
+            RestartPlan.requireRestartable(context, live);
             var spec = live.spec().withForceUpdate(live.spec().forceUpdate() + 1);
             var request = new Requests.Service(
                     spec, false, false, new TreeMap<>(), live.service().stopped());

@@ -53,7 +53,7 @@ final class RestartPlan {
     }
 
     private void add(ServiceState service) throws CommandException {
-        requireRestartable(service);
+        requireRestartable(context, service);
         remaining.add(service.name());
     }
 
@@ -101,8 +101,8 @@ final class RestartPlan {
     }
 
     /** A restart gives every task the newest spec, so it must not complete an update that a user holds back. */
-    static void requireRestartable(ServiceState state) throws CommandException {
-        RunTemplate.requireRealService(state);
+    static void requireRestartable(CommandContext context, ServiceState state) throws CommandException {
+        RunTemplate.requireRealService(context, state);
         Service service = state.service();
         String refusal = "cannot restart service " + state.name();
         if (state.spec().schedule().isPresent()) {

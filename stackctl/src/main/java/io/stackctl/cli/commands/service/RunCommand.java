@@ -151,8 +151,7 @@ public final class RunCommand implements Callable<Integer>, SpecCustomizer {
     }
 
     /** Returns the spec from which the task is derived; empty to run an image. */
-    private Optional<ServiceSpec> prepare(ClusterClient client, Optional<ServiceState> found)
-            throws CommandException, ClusterException, InterruptedException {
+    private Optional<ServiceSpec> prepare(ClusterClient client, Optional<ServiceState> found) throws Exception {
         if (found.isEmpty()) {
             rejectMistypedServiceName(client);
             if (build || files.hasFiles()) {
@@ -167,7 +166,15 @@ public final class RunCommand implements Callable<Integer>, SpecCustomizer {
             startDependencies(client, service.stackName(), service.spec());
             return Optional.of(service.spec());
         }
+        if (service.stackName().isPresent()) {
+            // A repair that follows the build must not undo a deploy that starts meanwhile.
+            client.markStart(service.stackName().get());
+        }
         FileVersion.Built built = new FileVersion(context, client, service).build(files, registryAuth);
+        if (!noDependencies && ProjectLifecycle.applies(built.spec())) {
+            new RunRepairs(context, client, files, service.stackName().orElseThrow(), registryAuth)
+                    .deployFor(service.shortName());
+        }
         startDependencies(client, service.stackName(), built.spec());
         return Optional.of(built.contents().applyTo(built.spec()));
     }
@@ -191,11 +198,11 @@ public final class RunCommand implements Callable<Integer>, SpecCustomizer {
                 .ifPresent(difference -> context.printNotice("WARNING: this runs the deployed image of "
                         + service.name() + " (" + deployed + "), but " + difference
                         + "\nTo run the file's version: "
-                        + BuildAdvice.commandLine(context.arguments(), 1 + command.size())));
+                        + context.typedCommand().withFlag("--build").text()));
     }
 
     private ServiceState deploy(ClusterClient client, RunTemplate template) throws Exception {
-        template.deploy(!noDependencies, registryAuth);
+        template.deploy(!noDependencies, build, registryAuth);
         return find(client, template.serviceName())
                 .orElseThrow(() -> CommandException.error("service " + template.serviceName() + " was removed"));
     }
@@ -255,7 +262,11 @@ public final class RunCommand implements Callable<Integer>, SpecCustomizer {
         } catch (CommandException _) {
             throw CommandException.error("cannot tell whether " + source
                     + " is a service, because the project's files cannot be read; "
-                    + "check them with stackctl validate --project, or specify " + source + ":latest to run the image");
+                    + "check them with "
+                    + context.typedCommand()
+                            .forSameFiles("validate")
+                            .withFlag("--project")
+                            .text() + ", or specify " + source + ":latest to run the image");
         }
         var known = client.services(Optional.empty(), List.of()).services().stream()
                 .map(ServiceState::name)

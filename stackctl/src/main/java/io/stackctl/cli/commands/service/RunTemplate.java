@@ -83,12 +83,15 @@ final class RunTemplate {
     }
 
     /** A template lacks the service's ports, schedule and pre-deploy command, so it must not get tasks. */
-    static void requireRealService(ServiceState service) throws CommandException {
+    static void requireRealService(CommandContext context, ServiceState service) throws CommandException {
         if (RunTemplates.isTemplate(service.spec())) {
             throw CommandException.error("service " + service.name()
-                    + " is only prepared for one-off commands; start it with: stackctl deploy --project --service "
-                    + service.shortName());
+                    + " is only prepared for one-off commands; start it with: " + context.onSameCluster("stackctl deploy --project --service " + service.shortName()));
         }
+    }
+
+    void repairDependencies(boolean registryAuth) throws Exception {
+        new RunRepairs(context, client, files, stack, registryAuth).deployFor(shortName);
     }
 
     String serviceName() {
@@ -162,7 +165,7 @@ final class RunTemplate {
         if (result != StackRevision.Result.PAUSED && result != StackRevision.Result.FAILED) {
             return;
         }
-        Optional<String> rollback = fetchStack().flatMap(Stack::settledBefore).map(_ -> "stackctl rollback " + stack);
+        Optional<String> rollback = fetchStack().flatMap(Stack::settledBefore).map(_ -> context.onSameCluster("stackctl rollback " + stack));
         throw CommandException.error("run cannot add service " + shortName + " because the release of stack " + stack
                 + " has failed or is paused; complete a deploy first"
                 + rollback.map(", or roll back with: "::concat).orElse(""));
@@ -242,12 +245,8 @@ final class RunTemplate {
 
     private void apply(PreparedDeploy prepared) throws Exception {
         Requests.Deploy request = prepared.request();
-        try (var lock = client.lock(
-                List.of(stack),
-                StackInput.author(context),
-                LockHolder.DEPLOY,
-                Limits.LOCK_TIMEOUT,
-                holder -> context.printNotice("waiting: " + holder))) {
+        var deploy = new RunDeploy(context, client, stack);
+        try (var lock = deploy.lock()) {
             // Another deploy may have held the lock. Its services and its canary must stay as they are.
             Optional<List<ServiceState>> current = fetchServices();
             requireDeployable(current.orElse(List.of()));
@@ -255,27 +254,7 @@ final class RunTemplate {
                 throw deployedConcurrently();
             }
             prepared.checkSkippedServices(client);
-            Requests.Deploy inherited = inheritSettings(request);
-            var result = AcceptOption.submitFile(
-                    context,
-                    "the command was not started",
-                    tokens -> client.deploy(
-                            inherited.withSettings(inherited.settings().accepting(tokens)), lock));
-            result.warnings().forEach(warning -> context.printNotice("WARNING: " + warning));
-            var printer = ProgressPrinters.quiet(context.terminal().err(), stack);
-            ExitCode code = new DeployWait(
-                            context,
-                            client,
-                            new AwaitedStack(stack),
-                            result.expectation(),
-                            printer,
-                            WaitTimeout.fixed(Optional.of(Limits.WAIT_TIMEOUT)))
-                    .ignoring(request.settings().skippedServices())
-                    .run();
-            if (code != ExitCode.SUCCESS) {
-                throw CommandException.error(
-                        "the command was not started, because the deploy for " + shortName + " failed");
-            }
+            deploy.apply(inheritSettings(request), lock, shortName);
         }
     }
 }

@@ -89,7 +89,7 @@ public final class ScaleServicesCommand implements Callable<Integer> {
     private ServiceChangeResult scale(ClusterClient client, String name, int replicas, boolean first) throws Exception {
         var live = ServiceNames.find(client, name);
         if (replicas > 0) {
-            RunTemplate.requireRealService(live);
+            RunTemplate.requireRealService(context, live);
         }
         var request = new Requests.Service(
                 scaled(live.spec(), replicas),
