@@ -1,5 +1,6 @@
 package io.stackctl.report;
 
+import java.util.function.UnaryOperator;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Progress;
@@ -55,6 +56,11 @@ public record ReleaseReport(
         List<String> allNotes = Stream.concat(notes.stream(), moreNotes.stream().filter(note -> !waits.contains(note)))
                 .toList();
         return new ReleaseReport(outcome, cause, otherCauses, rollbackFailure, serving, waits, allNotes, steps);
+    }
+
+    /** Lets a client complete each of the next commands, for example with the options that select its cluster. */
+    public ReleaseReport withCommands(UnaryOperator<String> completion) {
+        return with(List.of(), next.stream().map(step -> new NextStep(step.purpose(), completion.apply(step.command()))).toList());
     }
 
     private static ReleaseReport of(ReleaseFacts facts, boolean timedOut) {

@@ -112,6 +112,23 @@ class FailedDeployTest {
     }
 
     @Test
+    void theNextCommandsSelectTheSameCluster() {
+        cluster.revisions.addAll(List.of(Samples.revision(1, Result.SETTLED), Samples.revision(2, Result.PAUSED)));
+        pausesAfter(1, 1, 1);
+
+        var run = CommandRun.of(
+                cluster,
+                "-H",
+                "ssh://prod",
+                "deploy",
+                "-c",
+                directory.resolve("stack.yml").toString(),
+                "demo");
+
+        assertThat(run.err()).contains("logs --tail 20 new2 --host ssh://prod\n", "rollback demo --host ssh://prod\n");
+    }
+
+    @Test
     void noRollbackIsSuggestedIfNoRevisionHasSettled() {
         cluster.revisions.addAll(List.of(Samples.revision(1, Result.FAILED), Samples.revision(2, Result.PAUSED)));
         pausesAfter(1, 1);

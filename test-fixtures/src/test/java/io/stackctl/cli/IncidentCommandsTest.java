@@ -95,6 +95,7 @@ class IncidentCommandsTest {
         awaitStatus("queued: deploy by tester");
         assertThat(run(5, "status shop"))
                 .contains("locked by tester", "app:2", "Roll back with: stackctl rollback shop");
+        assertThat(run(5, "--context default status shop")).contains("stackctl rollback shop --context default");
 
         assertThat(run(0, command + " --lock-wait 0 shop"))
                 .contains("leaving revision 2 and restoring revision 1", "app:2 -> app:1", "queued: deploy by tester");
@@ -157,9 +158,9 @@ class IncidentCommandsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {"abort --detach --lock-wait 0 shop", "rm --lock-wait 0 shop", "service rm shop_web-pre-deploy"})
-    void aQueuedDeployDoesNotBlockTheWaysOutOfAHungPreDeployCommand(String command) throws Exception {
+    @CsvSource({"abort --detach --lock-wait 0 shop, 0", "rm --lock-wait 0 shop, 7", "service rm shop_web-pre-deploy, 0"
+    })
+    void aQueuedDeployDoesNotBlockTheWaysOutOfAHungPreDeployCommand(String command, int codeOfDeploy) throws Exception {
         run(0, deploy("app:2", MIGRATES) + " --detach");
         awaitMigration();
         var queued = inBackground(deploy("app:2", ""));
@@ -168,7 +169,7 @@ class IncidentCommandsTest {
         run(0, command);
 
         ProcessRun deployed = queued.get(LIMIT.toSeconds(), TimeUnit.SECONDS);
-        assertThat(deployed.code()).as("%s", deployed).isZero();
+        assertThat(deployed.code()).as("%s", deployed).isEqualTo(codeOfDeploy);
     }
 
     private String awaitMigration() {

@@ -1,6 +1,5 @@
 package io.stackctl.cli.framework;
 
-import java.util.Objects;
 import io.stackctl.cli.ci.WorkflowCommands;
 import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.call.ClusterTarget;
@@ -16,6 +15,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -168,7 +168,7 @@ public record CommandContext(
     public CommandContext inContext(String name) {
         var selection = new GlobalOptions();
         selection.context = name;
-selection.typedCommand = globals.typedCommand;
+        selection.typedCommand = globals.typedCommand;
         return new CommandContext(terminal, environment, clock, connector, selection, arguments);
     }
 
@@ -178,12 +178,13 @@ selection.typedCommand = globals.typedCommand;
 
     /** The user's command line, from which every hint that restates it is built. */
     public CommandHint typedCommand() {
-        return Objects.requireNonNull(globals.typedCommand, "no command line is being run").get();
+        return Objects.requireNonNull(globals.typedCommand, "no command line is being run")
+                .get();
     }
 
     /** Completes a suggested command with the options that selected the cluster, so that it reaches the same one. */
     public String onSameCluster(String command) {
-        return command + globals.selectingOptions();
+        return command + hideSecrets(globals.selectingOptions());
     }
 
     /** Hides the secrets that a message repeats from the command line or the CLI's variables. */

@@ -324,7 +324,7 @@ public final class DeployWait {
         warnAboutIgnoredFailures();
         warnAboutNodes();
         context.printNotice(firstLine);
-        List<String> block = ReportBlock.lines(report, log);
+        List<String> block = ReportBlock.lines(report.withCommands(context::onSameCluster), log);
         // The block quotes a container's output, which must not give commands to a CI runner.
         context.ciWorkflowCommands()
                 .ifPresentOrElse(
@@ -332,7 +332,8 @@ public final class DeployWait {
                                 block.stream().map(context::hideSecrets).toList()),
                         () -> block.forEach(context::printNotice));
         printer.onFinished(Optional.of(withCause(headline, report)));
-        annotate(headline + "\n" + String.join("\n", ReportBlock.withoutOutput(report)));
+        annotate(headline + "\n"
+                + String.join("\n", ReportBlock.withoutOutput(report.withCommands(context::onSameCluster))));
     }
 
     /** Prints how often each failure recurred, since only its first occurrence was shown. */
@@ -387,9 +388,9 @@ public final class DeployWait {
     private ExitCode finishCanary(String summary) {
         printRepeatCounts();
         warnAboutNodes();
-        context.printNotice(
-                "canary of " + awaited.name() + " is serving: " + summary + ". Continue with: stackctl promote "
-                        + awaited.name() + ", or roll back with: stackctl abort " + awaited.name());
+        context.printNotice("canary of " + awaited.name() + " is serving: " + summary + ". Continue with: "
+                + context.onSameCluster("stackctl promote " + awaited.name()) + ", or roll back with: "
+                + context.onSameCluster("stackctl abort " + awaited.name()));
         printer.onFinished(Optional.empty());
         return ExitCode.SUCCESS;
     }
@@ -411,7 +412,7 @@ public final class DeployWait {
         String headline = "timeout after " + Durations.brief(timeout.total().orElse(Duration.ZERO)) + ": "
                 + awaited.name() + " has not converged; the rollout continues in the cluster";
         if (last.isEmpty()) {
-            finish(ExitCode.TIMEOUT, headline + ". Follow it with: " + awaited.followCommand());
+            finish(ExitCode.TIMEOUT, headline + ". Follow it with: " + context.onSameCluster(awaited.followCommand()));
         } else {
             printReport(headline, ReleaseReport.afterTimeout(facts(last.get().after(sinceLastStatus.elapsed()))));
         }
@@ -422,7 +423,8 @@ public final class DeployWait {
         context.terminal()
                 .err()
                 .println("\ninterrupted: the rollout of " + awaited.name()
-                        + " continues in the cluster. Follow it with: " + awaited.followCommand());
+                        + " continues in the cluster. Follow it with: "
+                        + context.onSameCluster(awaited.followCommand()));
         reportFailure("interrupted: the rollout continues in the cluster");
     }
 

@@ -221,7 +221,8 @@ public final class StartWait {
         context.terminal()
                 .err()
                 .println("\ninterrupted: the rollout of " + awaited.name()
-                        + " continues in the cluster. Follow it with: " + awaited.followCommand());
+                        + " continues in the cluster. Follow it with: "
+                        + context.onSameCluster(awaited.followCommand()));
         printer.onFinished(Optional.of("interrupted"));
     }
 }

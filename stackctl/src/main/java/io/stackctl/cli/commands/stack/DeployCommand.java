@@ -323,7 +323,7 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand, G
                     .run();
         }
         if (deployed.changed() && context.terminal().errIsTerminal() && !wait.suppressesTextProgress()) {
-            context.printNotice("Follow the rollout with: " + awaited.followCommand());
+            context.printNotice("Follow the rollout with: " + context.onSameCluster(awaited.followCommand()));
         }
         return ExitCode.SUCCESS;
     }

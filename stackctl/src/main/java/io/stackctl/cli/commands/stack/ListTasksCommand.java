@@ -71,7 +71,8 @@ public final class ListTasksCommand implements Callable<Integer>, ProjectCommand
             }
             var list = printer.print(client, tasks);
             if (list.isEmpty() && isStopped(client)) {
-                context.printNotice("stack " + stack + " is stopped; start it with: stackctl start " + stack);
+                context.printNotice("stack " + stack + " is stopped; start it with: "
+                        + context.onSameCluster("stackctl start " + stack));
                 return ExitCode.SUCCESS.number();
             }
             if (list.isEmpty()) {

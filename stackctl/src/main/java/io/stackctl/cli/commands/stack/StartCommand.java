@@ -91,8 +91,8 @@ public final class StartCommand implements Callable<Integer>, ProjectCommand {
         }
         for (var service : services) {
             if (needed.contains(service.name()) && service.service().stopped()) {
-                context.printNotice(
-                        "WARNING: a dependency is stopped; start it with: stackctl start " + service.name());
+                context.printNotice("WARNING: a dependency is stopped; start it with: "
+                        + context.onSameCluster("stackctl start " + service.name()));
             }
         }
     }

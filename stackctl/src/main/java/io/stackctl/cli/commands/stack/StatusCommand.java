@@ -155,7 +155,8 @@ public final class StatusCommand implements Callable<Integer> {
                             reports.getFirst(),
                             locks,
                             terminal ? OptionalInt.of(TerminalWidth.ofOutput(context)) : OptionalInt.empty(),
-                            terminal && context.color())
+                            terminal && context.color(),
+                            context::onSameCluster)
                     .text());
             return;
         }
@@ -170,7 +171,8 @@ public final class StatusCommand implements Callable<Integer> {
         options.timeout = timeout;
         options.progress = quiet ? ProgressChoice.QUIET : progress;
         if (report.state() == StackReport.State.STOPPED) {
-            context.printNotice("warning: " + name + " is stopped. Start it with: stackctl start " + name);
+            context.printNotice("warning: " + name + " is stopped. Start it with: "
+                    + context.onSameCluster("stackctl start " + name));
         }
         Expectation expected = report.deploy().expectation(client.revisions().await(Revision.ZERO));
         ExitCode code = new DeployWait(

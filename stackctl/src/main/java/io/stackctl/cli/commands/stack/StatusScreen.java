@@ -1,5 +1,6 @@
 package io.stackctl.cli.commands.stack;
 
+import java.util.function.UnaryOperator;
 import io.stackctl.cli.listing.Cells;
 import io.stackctl.cli.listing.RevisionRows;
 import io.stackctl.cli.listing.RowBuilder;
@@ -43,8 +44,9 @@ import java.util.stream.Stream;
  *
  * @param locks the holder of the stack's lock, and those that wait for it
  * @param width the terminal's columns; empty if lines must not be wrapped
+ * @param onSameCluster completes a suggested command
  */
-record StatusScreen(StackReport report, List<LockHolder> locks, OptionalInt width, boolean color) {
+record StatusScreen(StackReport report, List<LockHolder> locks, OptionalInt width, boolean color, UnaryOperator<String> onSameCluster) {
     private static final Layout SERVICES = Layout.of(
             "{{.Name}}\t{{.Replicas}}\t{{.Verdict}}\t{{.Image}}",
             "",
@@ -74,7 +76,7 @@ record StatusScreen(StackReport report, List<LockHolder> locks, OptionalInt widt
                 text.append(line("  fix: ", problem.remedy().text()));
             }
         }
-        return text.append(ending(release.with(HeldUpdates.notes(report.services()), steps)))
+        return text.append(ending(release.with(HeldUpdates.notes(report.services()), steps).withCommands(onSameCluster)))
                 .toString();
     }
 
