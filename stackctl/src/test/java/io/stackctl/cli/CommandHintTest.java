@@ -2,6 +2,7 @@ package io.stackctl.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stackctl.cli.framework.CommandHint;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.compose.ShellWords;
 import java.io.IOException;
@@ -132,6 +133,23 @@ class CommandHintTest {
 
         assertThat(hintOf(Map.of("COMPOSE_FILE", file.toString()), List.of(("up " + rest).split(" ", -1))))
                 .isEqualTo("  stackctl " + expected);
+    }
+
+    @Test
+    void theHintToNameTheStackKeepsTheClusterAndTheAlias(@TempDir Path directory) throws IOException {
+        Path file = Files.writeString(directory.resolve("compose.yaml"), "name: shop\nservices: {web: {image: a}}\n");
+
+        var run = CommandRun.withoutDaemonIn(Map.of("COMPOSE_FILE", file.toString()), "-H", "ssh://prod", "down", "-vy");
+
+        assertThat(meaning(words(run.err()))).isEqualTo(meaning(List.of("down", "-H", "ssh://prod", "-v", "-y", "shop")));
+    }
+
+    @Test
+    void anEntrypointIsAPlaceholderUnlessItIsEmpty() {
+        CommandHint run = CommandHint.of("run").withOperands(List.of("web"));
+
+        assertThat(run.withOption("--entrypoint", "login hunter2").text()).isEqualTo("stackctl run --entrypoint ENTRYPOINT web");
+        assertThat(run.withOption("--entrypoint", "").text()).isEqualTo("stackctl run --entrypoint '' web");
     }
 
     @Test

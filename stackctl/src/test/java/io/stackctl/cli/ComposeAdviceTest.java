@@ -41,6 +41,7 @@ class ComposeAdviceTest {
             exec --index 2 -T web ls -l ~ stackctl exec -T web.2 COMMAND
             cp --index 2 web:/a . ~ stackctl cp web.2:/a .
             down --remove-orphans ~ stackctl down
+            down -c a.yml demo ~ COMPOSE_FILE=a.yml stackctl down demo
             down -c a.yml -v ~ COMPOSE_FILE=a.yml stackctl down -v
             exec --compose-file=a.yml web ls ~ COMPOSE_FILE=a.yml stackctl exec web COMMAND
             up --remove-orphans web ~ stackctl up --project --service web
@@ -126,6 +127,16 @@ class ComposeAdviceTest {
         assertThat(run.code()).isEqualTo(1);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "down web, stop --context prod SERVICE",
+        "up --no-recreate, start --context prod",
+        "build, run --build --context prod SERVICE"
+    })
+    void anAlternativeCommandHasTheSameClusterAndFiles(String line, String other) {
+        assertThat(refused("--context prod -f a.yml " + line)).endsWith(": COMPOSE_FILE=a.yml stackctl " + other);
+    }
+
     @Test
     void aPreviewIsNotFollowedByAChange() {
         assertThat(refused("up --dry-run --force-recreate")).contains("diff").doesNotContain("restart");
@@ -147,8 +158,9 @@ class ComposeAdviceTest {
     private static void assertValidAdvice(String line) {
         String error = refused(line);
         assertThat(error).as(line).matches(ADVICE);
-        for (String advised :
-                error.lines().filter(each -> each.startsWith("  ")).toList()) {
+        for (String advised : error.lines()
+                .filter(each -> each.startsWith("  ") || each.matches(".*(run|use): .*stackctl .*"))
+                .toList()) {
             String[] words = Stream.of(advised.replace("'", "").split(" "))
                     .dropWhile(word -> !word.equals("stackctl"))
                     .skip(1)

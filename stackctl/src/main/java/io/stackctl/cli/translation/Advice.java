@@ -2,33 +2,34 @@ package io.stackctl.cli.translation;
 
 import io.stackctl.cli.framework.CommandHint;
 import io.stackctl.cli.framework.CommandHint.Option;
-import java.util.function.Predicate;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Pattern;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /** Collects the parts of the line to write instead, and prints it. */
 final class Advice {
+    /** A sentence that may end with a command, which is given without {@code stackctl} and has its placeholders last. */
+    private record Sentence(String text, String command) {}
+
     private final Map<String, String> variables = new LinkedHashMap<>();
     private final List<Option> options = new ArrayList<>();
     private final List<String> counts = new ArrayList<>();
-    private final Set<String> notes = new LinkedHashSet<>();
-    private final Set<String> obstacles = new LinkedHashSet<>();
+    private final Set<Sentence> notes = new LinkedHashSet<>();
+    private final Set<Sentence> obstacles = new LinkedHashSet<>();
     private final Set<String> omittedOptions = new LinkedHashSet<>();
     private List<String> arguments;
     private String command;
     private String heading = "Write instead:";
     private String suffix = "";
     private boolean forStack;
-private boolean restarts;
+    private boolean restarts;
 
     Advice(String command, List<String> arguments) {
         this.command = command;
@@ -108,18 +109,26 @@ private boolean restarts;
     }
 
     void note(String sentence) {
-        notes.add(sentence);
+        note(sentence, "");
+    }
+
+    void note(String introduction, String other) {
+        notes.add(new Sentence(introduction, other));
     }
 
     /** Suppresses the line, which would do something else than was asked. */
     void noEquivalent(String sentence) {
-        obstacles.add(sentence);
+        noEquivalent(sentence, "");
+    }
+
+    void noEquivalent(String introduction, String other) {
+        obstacles.add(new Sentence(introduction, other));
     }
 
     /** {@code target} is the command of the line. Options that it lacks become variables, or are left out. */
     String text(CommandSpec target) {
         if (!obstacles.isEmpty()) {
-            return String.join("\n", obstacles);
+            return obstacles.stream().map(each -> text(each, target)).collect(Collectors.joining("\n"));
         }
         var wanted = new ArrayList<Option>();
         for (Option option : options) {
@@ -142,8 +151,23 @@ private boolean restarts;
         if (!counts.isEmpty() && !command.equals("diff")) {
             lines.add(line("scale", wanted, option -> isGlobal(target, option), inStack(counts)));
         }
-        lines.addAll(notes);
+        notes.forEach(each -> lines.add(text(each, target)));
         return String.join("\n", lines);
+    }
+
+    /** The other command gets the line's cluster and files. */
+    private String text(Sentence sentence, CommandSpec target) {
+        if (sentence.command().isEmpty()) {
+            return sentence.text();
+        }
+        List<String> words = List.of(sentence.command().split(" "));
+        List<String> start = words.stream()
+                .takeWhile(word -> !Character.isUpperCase(word.charAt(0)))
+                .toList();
+        List<String> operands = words.subList(start.size(), words.size());
+        return sentence.text() + " "
+                + line(String.join(" ", start), options, option -> isGlobal(target, option), operands)
+                        .strip();
     }
 
     /** Short names work only for the project's own stack. */
@@ -175,6 +199,12 @@ private boolean restarts;
                 }
             }
         });
-        return "  " + new CommandHint(all, List.of(name.split(" ")), wanted.stream().filter(accepted).toList(), operands).text();
+        return "  "
+                + new CommandHint(
+                                all,
+                                List.of(name.split(" ")),
+                                wanted.stream().filter(accepted).toList(),
+                                operands)
+                        .text();
     }
 }

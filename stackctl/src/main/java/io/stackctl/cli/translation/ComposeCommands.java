@@ -1,24 +1,21 @@
 package io.stackctl.cli.translation;
 
-import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.compose.FileSelection;
 import io.stackctl.cli.compose.LocalProject;
 import io.stackctl.cli.compose.ProjectHint;
+import io.stackctl.cli.framework.CommandContext;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
 /** What replaces the commands that only Compose has, and those to which it gives another meaning. */
 final class ComposeCommands {
-    private static final String BEFORE_DEPLOY =
-            "To run a command with the new image before that deploy, such as a migration, use: stackctl run --build SERVICE";
-
     private static final Map<String, Consumer<Advice>> MISSING = Map.ofEntries(
             Map.entry(
                     "pull",
                     partOfDeploy("looks up the tags, and the nodes pull the images")
-                            .andThen(advice -> advice.note(BEFORE_DEPLOY))),
-            Map.entry("build", partOfDeploy("builds the images").andThen(advice -> advice.note(BEFORE_DEPLOY))),
+                            .andThen(ComposeCommands::offerRun)),
+            Map.entry("build", partOfDeploy("builds the images").andThen(ComposeCommands::offerRun)),
             Map.entry("push", partOfDeploy("can push the images").andThen(advice -> advice.addOption("--push"))),
             Map.entry("create", partOfDeploy("creates the containers")),
             Map.entry("images", ofWholeProject("services")),
@@ -26,7 +23,7 @@ final class ComposeCommands {
             Map.entry("volumes", ofWholeProject("volume ls")),
             Map.entry("wait", ofWholeProject("status").andThen(advice -> {
                 advice.addOption("--wait");
-                advice.note("It waits for the rollout. To wait until a command exits, use: stackctl run SERVICE");
+                advice.note("It waits for the rollout. To wait until a command exits, use:", "run SERVICE");
             })),
             Map.entry("stats", advice -> advice.useCommand("top")),
             Map.entry("kill", similar("stop", "It sends the stop_signal, and kills after the stop_grace_period.")),
@@ -51,11 +48,12 @@ final class ComposeCommands {
             case "down" -> removeProject(advice);
             case "ps" -> selectServices(advice);
             case "rm" ->
-                advice.noEquivalent("Compose's rm is unnecessary, because the cluster removes stopped containers. "
-                        + "Here, rm deletes a whole stack. To stop a service, run: stackctl stop SERVICE");
-            case "export" ->
                 advice.noEquivalent(
-                        "Compose's export has no equivalent. To copy files, run: stackctl cp SERVICE:PATH .");
+                        "Compose's rm is unnecessary, because the cluster removes stopped containers. "
+                                + "Here, rm deletes a whole stack. To stop a service, run:",
+                        "stop SERVICE");
+            case "export" ->
+                advice.noEquivalent("Compose's export has no equivalent. To copy files, run:", "cp SERVICE:PATH .");
             default -> MISSING.getOrDefault(command, _ -> {}).accept(advice);
         }
     }
@@ -87,7 +85,14 @@ final class ComposeCommands {
         var files = FileSelection.of(advice.values("--compose-file"), advice.values("--env-file"));
         return advice.hasOption("--service")
                 || (advice.hasOption("--project")
-                        && !LocalProject.isOnlyService(context, files, advice.arguments().getFirst()));
+                        && !LocalProject.isOnlyService(
+                                context, files, advice.arguments().getFirst()));
+    }
+
+    private static void offerRun(Advice advice) {
+        advice.note(
+                "To run a command with the new image before that deploy, such as a migration, use:",
+                "run --build SERVICE");
     }
 
     private static void readProject(Advice advice) {
@@ -97,16 +102,18 @@ final class ComposeCommands {
     }
 
     private static void removeProject(Advice advice) {
-        if (!advice.arguments().isEmpty()) {
-            advice.noEquivalent("Here, down deletes whole stacks. To stop a service, run: stackctl stop SERVICE");
+        if (!advice.arguments().isEmpty() && !advice.isForStack()) {
+            advice.noEquivalent("Here, down deletes whole stacks. To stop a service, run:", "stop SERVICE");
             return;
         }
-        advice.note("It also deletes the stack's history and secrets. For a pause, run: stackctl stop");
+        advice.note(
+                "It also deletes the stack's history and secrets. For a pause, run:",
+                advice.arguments().isEmpty() ? "stop" : "stop STACK");
     }
 
     private static void selectServices(Advice advice) {
         if (advice.command().equals("ps") && !advice.arguments().isEmpty()) {
-            advice.note("The argument is a stack. For one service, run: stackctl service ps SERVICE");
+            advice.note("The argument is a stack. For one service, run:", "service ps SERVICE");
         }
     }
 

@@ -52,15 +52,15 @@ final class ComposeFlags {
             new Row("--force-recreate --always-recreate-deps", (advice, _, _) -> restartAfterward(advice)),
             new Row("--scale=", withValue(Advice::thenScale)),
             new Row("--no-build", note("A deploy builds every service that has a build section.")),
-            new Row("--no-recreate", missing("To start the deployed services unchanged, run: stackctl start")),
+            new Row("--no-recreate", missing("To start the deployed services unchanged, run:", "start")),
             new Row("--no-start", missing("A deploy starts what it creates.")),
             new Row("-w --watch", missing("Keep using Compose for development.")),
             new Row(
                     "--abort-on-container-exit --abort-on-container-failure --exit-code-from=",
-                    missing("To get the exit code of a service's command, run: stackctl run SERVICE")),
+                    missing("To get the exit code of a service's command, run:", "run SERVICE")),
             new Row(
                     "--attach= --attach-dependencies --no-attach= --no-log-prefix --timestamps",
-                    note("To see the output of the containers, run: stackctl logs --follow")),
+                    note("To see the output of the containers, run:", "logs --follow")),
             new Row("--menu --quiet-build --quiet-pull -y --yes", UNNECESSARY));
 
     private static final List<Row> CONFIG = List.of(
@@ -74,7 +74,7 @@ final class ComposeFlags {
             new Row(
                     "--environment --format= --hash= --lock-image-digests --models --no-consistency --no-env-resolution "
                             + "--no-normalize --no-path-resolution --profiles --resolve-image-digests --variables",
-                    missing("To print the merged files as YAML, run: stackctl config --project")));
+                    missing("To print the merged files as YAML, run:", "config --project")));
 
     private static final List<Row> RUN = List.of(
             new Row(
@@ -93,9 +93,7 @@ final class ComposeFlags {
                     List.of(
                             STOP_TIMEOUT,
                             new Row("--remove-orphans", UNNECESSARY),
-                            new Row(
-                                    "--rmi=",
-                                    note("To list the images that the cluster stores, run: stackctl image ls")))),
+                            new Row("--rmi=", note("To list the images that the cluster stores, run:", "image ls")))),
             Map.entry("rm", List.of(new Row("-f --force -s --stop", UNNECESSARY))),
             Map.entry(
                     "ps",
@@ -104,8 +102,7 @@ final class ComposeFlags {
                             new Row("--services", (advice, _, _) -> listNames(advice, "services")),
                             new Row(
                                     "--status=",
-                                    missing(
-                                            "For the current tasks, run: stackctl ps --filter desired-state=running")))),
+                                    missing("For the current tasks, run:", "ps --filter desired-state=running")))),
             Map.entry("logs", List.of(INDEX, NO_COLOR, new Row("--no-log-prefix", option("--raw")))),
             Map.entry(
                     "exec",
@@ -113,8 +110,7 @@ final class ComposeFlags {
                             INDEX,
                             new Row(
                                     "-d --detach",
-                                    missing(
-                                            "To run a command in the background, use: stackctl run --detach SERVICE")))),
+                                    missing("To run a command in the background, use:", "run --detach SERVICE")))),
             Map.entry("attach", List.of(INDEX, new Row("--sig-proxy", UNNECESSARY))),
             Map.entry(
                     "cp",
@@ -133,7 +129,7 @@ final class ComposeFlags {
                     List.of(
                             new Row("-a --all", UNNECESSARY),
                             new Row("-q --quiet", (advice, _, _) -> listNames(advice, "ls")),
-                            new Row("--filter=", missing("To list all stacks, run: stackctl ls")))),
+                            new Row("--filter=", missing("To list all stacks, run:", "ls")))),
             Map.entry("export", List.of(new Row("--index= -o= --output=", UNNECESSARY))),
             Map.entry(
                     "version",
@@ -148,7 +144,21 @@ final class ComposeFlags {
 
     /** The commands that find the project's stack or services by its files, but have no option that names them. */
     private static final List<String> WITHOUT_FILE_OPTION = List.of(
-            "attach", "cp", "down", "exec", "history", "logs", "ps", "restart", "rollback", "scale", "services", "start", "status", "stop", "top");
+            "attach",
+            "cp",
+            "down",
+            "exec",
+            "history",
+            "logs",
+            "ps",
+            "restart",
+            "rollback",
+            "scale",
+            "services",
+            "start",
+            "status",
+            "stop",
+            "top");
 
     private ComposeFlags() {}
 
@@ -159,7 +169,10 @@ final class ComposeFlags {
 
     static Optional<Flag> of(String command, String name) {
         if (List.of("-c", "--compose-file").contains(name) && WITHOUT_FILE_OPTION.contains(command)) {
-            return global("--file");
+            return Optional.of(new Flag(true, (advice, _, file) -> {
+                advice.keepOption("--compose-file", List.of("-c", file));
+                advice.markForStack();
+            }));
         }
         return find(Stream.concat(BY_COMMAND.getOrDefault(command, List.of()).stream(), GLOBAL.stream()), name);
     }
@@ -189,11 +202,19 @@ final class ComposeFlags {
     }
 
     private static Replacement note(String sentence) {
-        return (advice, _, _) -> advice.note(sentence);
+        return note(sentence, "");
+    }
+
+    private static Replacement note(String introduction, String command) {
+        return (advice, _, _) -> advice.note(introduction, command);
     }
 
     private static Replacement missing(String remedy) {
-        return (advice, name, _) -> advice.noEquivalent("Compose's " + name + " has no equivalent. " + remedy);
+        return missing(remedy, "");
+    }
+
+    private static Replacement missing(String remedy, String command) {
+        return (advice, name, _) -> advice.noEquivalent("Compose's " + name + " has no equivalent. " + remedy, command);
     }
 
     private static void preview(Advice advice) {
@@ -201,7 +222,7 @@ final class ComposeFlags {
             advice.useCommand("diff");
         } else {
             advice.noEquivalent(
-                    "Compose's --dry-run has no equivalent here. To preview a deploy, run: stackctl diff --project");
+                    "Compose's --dry-run has no equivalent here. To preview a deploy, run:", "diff --project");
         }
     }
 
