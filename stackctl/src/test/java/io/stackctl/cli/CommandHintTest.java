@@ -26,7 +26,7 @@ import picocli.CommandLine.Model.OptionSpec;
 /** Generates command lines from the commands' own options, and parses each hint back to compare its meaning. */
 class CommandHintTest {
     private static final int LINES = 15;
-    private static final List<String> VALUES = List.of("a", "my file", "it's", "$HOME", "-x", "k=v", "a;b", "*", "up");
+    private static final List<String> VALUES = List.of("a", "my file", "it's", "$HOME", "-x", "k=v", "a;b", "*", "web");
 
     /** What the command would see: the value of each option that was given, and the operands. */
     private static Map<String, String> meaning(List<String> line) {
@@ -68,7 +68,7 @@ class CommandHintTest {
             for (int count = 1 + random.nextInt(2); count > 0; count--) {
                 String name = option.names()[random.nextInt(option.names().length)];
                 String value = VALUES.get(random.nextInt(VALUES.size()));
-                if (option.type() == boolean.class) {
+                if (option.type() == boolean.class || option.type() == Boolean.class) {
                     side.add(random.nextInt(4) == 0 ? option.longestName() + "=false" : name);
                 } else if (option.auxiliaryTypes()[0] == String.class) {
                     side.addAll(random.nextBoolean() ? List.of(name, value) : List.of(name + "=" + value));

@@ -30,16 +30,12 @@ class RecommendedCommandsTest {
     private static final Map<String, String> SAMPLES = Map.of(
             "AttachContainerCommand.java:action.flag",
             "--network-add",
-            "ContainerArguments.java:command.getFirst()",
-            "-i",
             "ContentCommands.java:noun",
             "secret",
             "DiscardedVolumes.java:quoted(live.name() + \":\" + path.getKey())",
             "db:/data",
             "ManagerSelection.java:host",
             "ssh://m1",
-            "StackInput.java:name",
-            "web",
             "RecoveryPlan.java:snapshot.shortId()",
             "12345678",
             "RollbackText.java:id",
@@ -47,10 +43,12 @@ class RecommendedCommandsTest {
             "RunTemplate.java:service.shortName()",
             "web",
             "SwarmCalls.java:command",
-            "init");
+            "init",
+            "WritableUploadLosses.java:DiscardedVolumes.quoted(upload.service() + \".SLOT:\" + upload.path())",
+            "web.1:/data");
 
     private static final Map<String, String> PLACEHOLDERS =
-            Map.of("ADDRESS", "192.0.2.1", "PORT", "4790", "RANGE", "10.99.0.0/16");
+            Map.of("ADDRESS", "192.0.2.1", "PORT", "4790", "REVISION", "2", "RANGE", "10.99.0.0/16");
 
     @TempDir
     private Path directory;
