@@ -2,8 +2,8 @@ package io.stackctl.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stackctl.cli.framework.CommandHint;
 import io.stackctl.cli.framework.CommandContext;
+import io.stackctl.cli.framework.CommandHint;
 import io.stackctl.compose.ShellWords;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -39,7 +40,9 @@ class CommandHintTest {
                 Object value = option.getValue();
                 meaning.put(option.longestName(), String.valueOf(value));
             }
-            level.matchedPositionals().forEach(each -> meaning.put(each.paramLabel(), each.stringValues().toString()));
+            level.matchedPositionals()
+                    .forEach(each ->
+                            meaning.put(each.paramLabel(), each.stringValues().toString()));
         }
         return meaning;
     }
@@ -52,12 +55,15 @@ class CommandHintTest {
     }
 
     private static String restated(List<String> line) {
-        return TypedCommand.parse(CommandContext.ofProcess(), line.toArray(String[]::new)).text();
+        return TypedCommand.parse(CommandContext.ofProcess(), line.toArray(String[]::new))
+                .text();
     }
 
     /** Returns the command with a random choice of its flags and text options, in every spelling, before or after its name. */
     private static List<String> generate(Random random, String command, List<String> excluded) {
-        CommandLine parser = Stackctl.createParser(CommandContext.ofProcess(), command).getSubcommands().get(command);
+        CommandLine parser = Objects.requireNonNull(Stackctl.createParser(CommandContext.ofProcess(), command)
+                .getSubcommands()
+                .get(command));
         var options = new ArrayList<>(parser.getCommandSpec().options());
         options.removeIf(option -> option.usageHelp() || excluded.contains(option.longestName()));
         Collections.shuffle(options, random);
@@ -80,7 +86,8 @@ class CommandHintTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"deploy, shop", "up, shop", "diff, shop", "down, shop", "rm, shop blog", "run, web", "exec, web COMMAND"})
+    @CsvSource({"deploy, shop", "up, shop", "diff, shop", "down, shop", "rm, shop blog", "run, web", "exec, web COMMAND"
+    })
     void aRestatedLineMeansTheSame(String command, String operands) {
         var random = new Random(command.hashCode());
         for (int i = 0; i < LINES; i++) {
@@ -98,7 +105,7 @@ class CommandHintTest {
     @ValueSource(strings = {"web db", "--wait web db"})
     void theHintForUpWithServicesChangesNothingElse(String rest) {
         var random = new Random(rest.hashCode());
-        var excluded = List.of("--compose-file", "--service", "--prune", "--detach", "--timeout");
+        var excluded = List.of("--compose-file", "--project", "--service", "--prune", "--detach", "--timeout");
         for (int i = 0; i < LINES; i++) {
             List<String> line = generate(random, "up", excluded);
             var expected = meaning(line);
@@ -112,7 +119,8 @@ class CommandHintTest {
     }
 
     private static String hintOf(Map<String, String> variables, List<String> line) {
-        String error = CommandRun.withoutDaemonIn(variables, line.toArray(String[]::new)).err();
+        String error = CommandRun.withoutDaemonIn(variables, line.toArray(String[]::new))
+                .err();
         return error.lines()
                 .filter(each -> each.contains("run: stackctl") || each.startsWith("  stackctl"))
                 .findFirst()
@@ -122,14 +130,17 @@ class CommandHintTest {
     @ParameterizedTest
     @CsvSource({
         "--force-recreate --project web, up --project --service web",
+        "--project --no-deps web db, up --project --no-deps --service web --service db",
         "--remove-orphans --project web, up --project --service web",
         "--pull always --project web, up --resolve-image always --project --service web",
         "--remove-orphans --project shop, up --prune --project shop",
         "--remove-orphans --project staging, up --prune --project staging"
     })
-    void aServiceIsNotLeftInThePlaceOfTheStack(String rest, String expected, @TempDir Path directory) throws IOException {
+    void aServiceIsNotLeftInThePlaceOfTheStack(String rest, String expected, @TempDir Path directory)
+            throws IOException {
         Path file = Files.writeString(
-                directory.resolve("compose.yaml"), "name: shop\nservices: {web: {image: a}, shop: {image: a}}\n");
+                directory.resolve("compose.yaml"),
+                "name: shop\nservices: {web: {image: a}, db: {image: a}, shop: {image: a}}\n");
 
         assertThat(hintOf(Map.of("COMPOSE_FILE", file.toString()), List.of(("up " + rest).split(" ", -1))))
                 .isEqualTo("  stackctl " + expected);
@@ -139,24 +150,31 @@ class CommandHintTest {
     void theHintToNameTheStackKeepsTheClusterAndTheAlias(@TempDir Path directory) throws IOException {
         Path file = Files.writeString(directory.resolve("compose.yaml"), "name: shop\nservices: {web: {image: a}}\n");
 
-        var run = CommandRun.withoutDaemonIn(Map.of("COMPOSE_FILE", file.toString()), "-H", "ssh://prod", "down", "-vy");
+        var run =
+                CommandRun.withoutDaemonIn(Map.of("COMPOSE_FILE", file.toString()), "-H", "ssh://prod", "down", "-vy");
 
-        assertThat(meaning(words(run.err()))).isEqualTo(meaning(List.of("down", "-H", "ssh://prod", "-v", "-y", "shop")));
+        assertThat(meaning(words(run.err())))
+                .isEqualTo(meaning(List.of("down", "-H", "ssh://prod", "-v", "-y", "shop")));
     }
 
     @Test
     void anEntrypointIsAPlaceholderUnlessItIsEmpty() {
         CommandHint run = CommandHint.of("run").withOperands(List.of("web"));
 
-        assertThat(run.withOption("--entrypoint", "login hunter2").text()).isEqualTo("stackctl run --entrypoint ENTRYPOINT web");
+        assertThat(run.withOption("--entrypoint", "login hunter2").text())
+                .isEqualTo("stackctl run --entrypoint ENTRYPOINT web");
         assertThat(run.withOption("--entrypoint", "").text()).isEqualTo("stackctl run --entrypoint '' web");
     }
 
     @Test
     void theFlagGoesBeforeTheServiceAndWordsAreQuoted() {
-        String[] line = {"--context", "prod", "run", "-c", "my file.yml", "--build=false", "--", "web", "sh", "-c", "a; b"};
+        String[] line = {
+            "--context", "prod", "run", "-c", "my file.yml", "--build=false", "--", "web", "sh", "-c", "a; b"
+        };
 
-        assertThat(TypedCommand.parse(CommandContext.ofProcess(), line).withFlag("--build").text())
+        assertThat(TypedCommand.parse(CommandContext.ofProcess(), line)
+                        .withFlag("--build")
+                        .text())
                 .isEqualTo("stackctl run --context prod -c 'my file.yml' --build web COMMAND");
     }
 
@@ -172,7 +190,8 @@ class CommandHintTest {
         "--env-file=prod.env, --env-file prod.env"
     })
     void onlyTheValuesOfVariablesAreLeftOutOfTheOptions(String options, String shown) {
-        assertThat(restated(List.of(("run " + options + " web").split(" ", -1)))).isEqualTo("stackctl run " + shown + " web");
+        assertThat(restated(List.of(("run " + options + " web").split(" ", -1))))
+                .isEqualTo("stackctl run " + shown + " web");
     }
 
     @ParameterizedTest
@@ -189,7 +208,8 @@ class CommandHintTest {
                 "sh|-c|migrate pg://u:hunter2@db/x?sslkey=client"
             })
     void noWordOfTheContainersCommandIsRepeated(String command) {
-        var line = Stream.concat(Stream.of("run", "web"), Stream.of(command.split("\\|", -1))).toList();
+        var line = Stream.concat(Stream.of("run", "web"), Stream.of(command.split("\\|", -1)))
+                .toList();
 
         assertThat(restated(line)).isEqualTo("stackctl run web COMMAND");
     }

@@ -1,7 +1,5 @@
 package io.stackctl.cli;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.Grant;
@@ -43,6 +41,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The commands that act on some of a project's services, against a real manager. */
 @Tag("slow")
@@ -143,8 +143,7 @@ class ProjectServicesTest {
     @Test
     void anAmbiguousNameIsRefusedAndBothSpellingsWork() {
         assertThat(run(1, UP + " db").err())
-                .contains(
-                        "stackctl " + UP + " --service db\n", "COMPOSE_PROJECT_NAME=db stackctl " + UP + "\n");
+                .contains("stackctl " + UP + " --service db\n", "COMPOSE_PROJECT_NAME=db stackctl " + UP + "\n");
         run(1, UP + " tool");
         assertThat(run(1, UP + " web db").err()).contains("--service");
         assertThat(run(1, UP + " --service wep").err()).contains("did you mean web?");
@@ -242,11 +241,10 @@ class ProjectServicesTest {
         write(withDatabase("app:1", "environment: [V=1]"));
         run(0, UP);
         write(withDatabase("missing:1", "environment: [V=1]"));
-        run(4, UP + " --on-failure pause");
+        // Otherwise the old task would keep working.
+        run(0, "stop db");
+        run(4, UP + " --service db --on-failure pause");
         var others = List.of(service("cache").spec(), service("web").spec());
-        
-
-        
 
         write(withDatabase("app:2", "environment: [V=2]"));
         run(0, "run -d --build --no-deps web");

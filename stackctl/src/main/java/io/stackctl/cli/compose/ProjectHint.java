@@ -1,5 +1,6 @@
 package io.stackctl.cli.compose;
 
+import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandHint;
 import java.util.List;
 
@@ -24,6 +25,15 @@ public final class ProjectHint {
             return hint.without("--no-deps").text();
         }
         return hint.without("--prune").text() + (hint.has("--prune") ? "\n" + WITHOUT_PRUNE : "");
+    }
+
+    /** Offers a line only if every operand is a service, because one of them could be meant as the stack. */
+    public static String forExtraOperands(CommandContext context) {
+        CommandHint typed = context.typedCommand();
+        var files = FileSelection.of(typed.values("--compose-file"), typed.values("--env-file"));
+        boolean onlyServices =
+                typed.operands().stream().allMatch(name -> LocalProject.isOnlyService(context, files, name));
+        return "To deploy only some services, name each with --service" + (onlyServices ? ":\n  " + of(typed) : "");
     }
 
     /** The same command for a stack of the given name. */

@@ -16,7 +16,8 @@ import java.util.stream.Stream;
  * @param variables the shell's assignments before the command
  * @param command the command's name, after that of its group if it has one
  */
-public record CommandHint(Map<String, String> variables, List<String> command, List<Option> options, List<String> operands) {
+public record CommandHint(
+        Map<String, String> variables, List<String> command, List<Option> options, List<String> operands) {
     private static final Pattern NEEDS_NO_QUOTES = Pattern.compile("[\\w@%+:,./-][\\w@%+=:,./-]*");
     private static final List<String> WITH_CONTAINER_COMMAND = List.of("exec", "run");
 
@@ -42,6 +43,14 @@ public record CommandHint(Map<String, String> variables, List<String> command, L
 
     public boolean has(String name) {
         return options.stream().anyMatch(option -> option.name().equals(name));
+    }
+
+    /** The values of the option with this long name, in order. */
+    public List<String> values(String name) {
+        return options.stream()
+                .filter(option -> option.name().equals(name))
+                .map(option -> option.words().getLast())
+                .toList();
     }
 
     /** Switches on the flag with this long name, even if the user has set it to false. */
@@ -104,7 +113,8 @@ public record CommandHint(Map<String, String> variables, List<String> command, L
         words.addAll(shown);
         Stream<String> assignments =
                 variables.entrySet().stream().map(each -> each.getKey() + "=" + quote(each.getValue()));
-        return Stream.concat(assignments, words.stream().map(CommandHint::quote)).collect(Collectors.joining(" "));
+        return Stream.concat(assignments, words.stream().map(CommandHint::quote))
+                .collect(Collectors.joining(" "));
     }
 
     /** The options, each after a space, to complete a command that a manager has suggested. */

@@ -173,8 +173,7 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand, G
         if (isUpWithoutFiles()) {
             return Optional.of(projectHint());
         }
-        return Optional.of("To deploy only some services, name each with --service")
-                .filter(_ -> input.isProject());
+        return input.isProject() ? Optional.of(ProjectHint.forExtraOperands(context)) : Optional.empty();
     }
 
     @Override
