@@ -24,7 +24,8 @@ public record Hazard(Kind kind, String subject, String harm, List<String> remedi
         EXPOSE,
         SECRET,
         OVERLAP,
-        BACKUP;
+        BACKUP,
+        CANARY;
 
         public String text() {
             return name().toLowerCase(Locale.ROOT);

@@ -87,8 +87,8 @@ final class ManualEdit {
         release.ifPresent(found -> {
             switch (transition()) {
                 case JOIN ->
-                    changes.add(new Change.PutStack(
-                            Restoration.revised(found.stack(), revisionIncludingEdit(found, after, context))));
+                    changes.add(new Change.PutStack(Restoration.revised(
+                            found.cluster(), found.stack(), revisionIncludingEdit(found, after, context))));
                 case CANCEL -> {
                     var afterRemoval = new Release(found.cluster().with(planned), found.stack(), found.revision());
                     changes.addAll(ReleaseCancellation.failed(

@@ -45,8 +45,8 @@ public sealed interface Restoration {
     /**
      * Adds the restoring revision to the stack, retaining at least the stack's limit, as many revisions as before, and the default number.
      */
-    static Stack revised(Stack stack, StackRevision restoring) {
+    static Stack revised(ClusterState state, Stack stack, StackRevision restoring) {
         int keep = Math.max(stack.historyLimit(), Math.max(stack.revisions().size(), Limits.STACK_REVISIONS));
-        return stack.withRevisions(Revisions.append(stack.revisions(), restoring, keep));
+        return stack.withRevisions(Revisions.append(Revisions.beforeNext(state, stack), restoring, keep));
     }
 }

@@ -339,7 +339,7 @@ final class RevisionPlanner {
                 origin,
                 InputRecords.afterRestore(draft, target),
                 List.of());
-        draft.changes.add(new Change.PutStack(Restoration.revised(stack, revision)));
+        draft.changes.add(new Change.PutStack(Restoration.revised(state, stack, revision)));
         var warnings = new ArrayList<>(RollbackWarnings.of(draft, stack, target));
         if (!automatic) {
             ClusterState after = state.with(draft.changes);

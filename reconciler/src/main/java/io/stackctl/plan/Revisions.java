@@ -1,11 +1,14 @@
 package io.stackctl.plan;
 
 import io.stackctl.cluster.Change;
+import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Feature;
 import io.stackctl.cluster.Limits;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.release.AcceptedRevisions;
+import io.stackctl.release.Release;
+import io.stackctl.release.ReleaseState;
 import io.stackctl.release.RunTemplates;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,6 +32,18 @@ final class Revisions {
         }
         revisions.add(next);
         return trim(revisions, keep);
+    }
+
+    /**
+     * The stack's revisions as they are to be stored once another follows them. A canary that was serving is superseded
+     * like a rollout in progress, so that the history does not confuse it with a release that a failure paused.
+     */
+    static List<StackRevision> beforeNext(ClusterState state, Stack stack) {
+        return Release.of(state, stack)
+                .filter(release -> release.state() == ReleaseState.CANARY)
+                .map(release -> replaceCurrent(stack, release.revision().with(StackRevision.Result.SUPERSEDED)))
+                .orElse(stack)
+                .revisions();
     }
 
     /** The number of revisions that the stack retains after the deploy. */

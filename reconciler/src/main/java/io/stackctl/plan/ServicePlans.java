@@ -129,6 +129,10 @@ public final class ServicePlans {
             StoppedServices.stepwiseHazard(before, accepted.service(), requested)
                     .ifPresent(hazards::add);
         }
+        if (!partOfDeploy) {
+            CanaryHazards.ofUpdate(before, accepted.service(), after.spec(accepted.service()))
+                    .ifPresent(hazards::add);
+        }
         return hazards;
     }
 

@@ -248,7 +248,7 @@ public final class StackPlanner {
     /** Returns the stack with the new revision, which supersedes any revision still rolling out. */
     private static Stack stack(PlanDraft draft, StackRevision revision) {
         var revisions = Revisions.append(
-                draft.stack().map(Stack::revisions).orElse(List.of()), revision, Revisions.limit(draft));
+                draft.stack().map(stack -> Revisions.beforeNext(draft.state(), stack)).orElse(List.of()), revision, Revisions.limit(draft));
         return draft.stack()
                 .map(stack -> stack.withRevisions(revisions))
                 .orElseGet(() -> new Stack(draft.stackId(), draft.spec().name(), revisions, false));

@@ -154,7 +154,8 @@ public final class StepwiseDeploy {
         Optional<StackRevision> current = stack.current();
         if (current.isEmpty() || !joins(current.get())) {
             long number = current.map(StackRevision::number).orElse(0L) + 1;
-            changes.add(new Change.PutStack(Restoration.revised(stack, rollingRevision(call, number, context.now()))));
+            changes.add(new Change.PutStack(
+                    Restoration.revised(before, stack, rollingRevision(call, number, context.now()))));
             return;
         }
         StackRevision joined =

@@ -16,6 +16,7 @@ import io.stackctl.cluster.reason.WaitReason;
 import io.stackctl.plan.Refusal;
 import io.stackctl.plan.ServicePlans;
 import io.stackctl.reconcile.DependencyGraph.Dependency;
+import io.stackctl.release.Canaries;
 import io.stackctl.release.Release;
 import io.stackctl.rollout.SlotHealth;
 import io.stackctl.schedule.Constraints;
@@ -153,7 +154,7 @@ final class RolloutOutcome {
                     new Progress.Paused(rolling.direction(), tasksNotStarted(permanentFailures, slots), draft.now()));
         }
         int outdated = slots.count(SlotRolloutState.Stage.OUTDATED);
-        if (outdated > 0) {
+        if (outdated > 0 || Canaries.limitsReleasedReplicas(draft.state(), service)) {
             int total = slots.all().size();
             var cause = new RolloutCause.CanaryReady(total - outdated, total);
             return Optional.of(new Progress.Paused(rolling.direction(), cause, draft.now(), true));

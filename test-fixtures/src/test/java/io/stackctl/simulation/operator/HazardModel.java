@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  * @param prunes whether the request removes the stack's other services
  */
 record HazardModel(World world, ClusterState before, List<ServiceSpec> requested, boolean prunes) {
-    static final Set<Hazard.Kind> KINDS = Set.of(Hazard.Kind.DETACH, Hazard.Kind.SPLIT, Hazard.Kind.OVERLAP);
+    static final Set<Hazard.Kind> KINDS = Set.of(Hazard.Kind.DETACH, Hazard.Kind.SPLIT, Hazard.Kind.OVERLAP, Hazard.Kind.CANARY);
 
     /** {@code refused} are the hazards that had to be accepted before the request made the {@code changes}. */
     void check(List<Hazard> refused, List<Change> changes) {
@@ -96,6 +96,12 @@ record HazardModel(World world, ClusterState before, List<ServiceSpec> requested
                         && live.filter(old ->
                                         startsFirst(old) && !plainVolumes(old).isEmpty())
                                 .isEmpty();
+            case CANARY ->
+                before.services()
+                                .values()
+                                .anyMatch(service -> service.name().equals(spec.name())
+                                        && service.canary().isPresent())
+                        && hazard.subject().equals(spec.name());
             default -> false;
         };
     }

@@ -23,6 +23,7 @@ import io.stackctl.template.Json;
 import io.stackctl.wire.engine.SubmittedJson;
 import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -30,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.node.ObjectNode;
@@ -139,6 +141,33 @@ class DockerHazardsTest {
         unmounted.withObject("/TaskTemplate/ContainerSpec").remove("Mounts");
         update(unmounted, "");
         assertThat(cluster.state().spec(database()).labels()).doesNotContainKeys(dump, backup, standby);
+    }
+
+    @Test
+    @Tag("slow")
+    void aForcedUpdateDoesNotEndACanaryButScalingAndARollbackAreFree() throws Exception {
+        cluster.engine().addImage("app:2");
+        for (String image : List.of("app:1", "app:2")) {
+            Path file = Files.writeString(directory.resolve("shop.yml"), """
+                    services:
+                      db: {image: "%s", deploy: {replicas: 2, update_config: {monitor: 1ms}}}
+                    """.formatted(image));
+            String canary = image.equals("app:1") ? "" : "--canary=1 ";
+            String line = "deploy --resolve-image never " + canary + "-c " + file + " shop";
+            assertThat(ProcessRun.of(cluster, line.split(" ", -1)).code()).isZero();
+        }
+        ObjectNode forced = inspect();
+        forced.withObject("/TaskTemplate").put("ForceUpdate", 1);
+        assertThat(catchThrowableOfType(ApiException.class, () -> update(forced, "")))
+                .hasMessageContainingAll("stackctl abort shop", "io.stackctl.accept=canary:shop_db");
+
+        ObjectNode scaled = inspect();
+        scaled.withObject("/Mode/Replicated").put("Replicas", 3);
+        update(scaled, "");
+        assertThat(database().canary()).contains(1);
+
+        update(inspect(), "previous");
+        assertThat(cluster.state().spec(database()).container().image()).isEqualTo("app:1");
     }
 
     private void createDatabase() throws Exception {
