@@ -116,6 +116,7 @@ async function readLogs() {
   await logs.getByRole('searchbox').fill('REFUSED (');
   await see('2 of 4 lines', logs);
   assert.deepEqual(await logs.locator('mark').allTextContents(), ['refused (', 'refused (']);
+  await see('For older lines, use stackctl logs', logs);
   await photograph('logs');
   await logs.getByRole('combobox').selectOption({ label: 'demo_web.2' });
   await see('1 of 2 lines', logs);
@@ -424,9 +425,177 @@ async function staleScenario() {
   assert.equal(await page.locator('.connection').textContent(), 'Not live');
 }
 
+const changes = dialog.getByLabel('Changes');
+
+/** Confirms the open dialog, which the manager refuses, and closes it. */
+async function confirmInVain(label, refusal) {
+  await button(label, dialog).click();
+  await see(refusal, dialog.getByRole('alert'));
+  await button('Close', dialog).click();
+  await dialog.waitFor({ state: 'detached' });
+}
+
+async function decideAboutChangingCanaries() {
+  const card = problem('demo_web');
+  await ask('release app:2 --canary=1');
+  await button('Promote', card).click();
+  await see('Promote revision 2 of demo?', dialog);
+  await see('app:1 -> app:2', changes);
+  await photograph('promote');
+  await ask('release app:3 --canary=2 --detach');
+  await confirmInVain('Promote', 'demo has changed since you saw its revision 2');
+  await ask('expect app:3 app:3');
+  await see('2/2', row('demo', 'web').filter({ hasText: 'app:3' }).filter({ has: page.locator('.badge.ok') }));
+
+  await ask('release app:1 --canary=1');
+  await button('Abort', card).click();
+  await see('app:1 -> app:3', changes);
+  await ask('release app:2 --canary=1');
+  await confirmInVain('Abort', 'demo has changed since you saw its revision 4');
+  await ask('expect app:2 app:3');
+
+  await link('web', region('demo')).click();
+  await see('app:2', page.locator('.heading'));
+  await button('Restart').click();
+  await confirmInVain('Restart', 'during its canary');
+  await ask('expect app:2 app:3');
+  await button('Abort', card).click();
+  await see('Abort revision 5 of demo?', dialog);
+  await confirm('Abort', 'Rolling back demo to revision 3');
+  await ask('expect app:3 app:3');
+}
+
+async function actOnAChangingService() {
+  const summary = page.locator('.heading');
+  await summary.locator('.badge.ok').waitFor();
+  await button('Scale').click();
+  await see('It is set to 2 replicas now', dialog);
+  await ask('stackctl scale demo_web=1');
+  await confirmInVain('Scale', 'demo_web has changed since you saw it');
+
+  await see('1/1', summary);
+  await button('Restart').click();
+  await ask('stackctl stop demo_web');
+  await confirmInVain('Restart', 'demo_web has changed since you saw it');
+  await see('stopped', summary);
+  await button('Restart').click();
+  await see('is stopped, and starts with app:3', dialog);
+  await confirm('Restart', 'Restarting demo_web');
+  await ask('expect app:3');
+
+  await link('Revisions').click();
+  await button('Roll back to 1').click();
+  await see('app:3 -> app:1', changes);
+  await ask('stackctl service update --image app:2 demo_web');
+  await confirmInVain('Roll back', 'demo_web has changed since you saw it');
+  await ask('expect app:2');
+
+  await button('Scale').click();
+  await dialog.waitFor();
+  await page.goBack();
+  await dialog.waitFor({ state: 'detached' });
+}
+
+async function concurrentScenario() {
+  await decideAboutChangingCanaries();
+  await actOnAChangingService();
+}
+
+const revision = number => page.locator('.revision', { has: page.getByRole('heading', { name: `Revision ${number}`, exact: true }) });
+
+async function lateScenario() {
+  const card = problem('demo_web');
+  await ask('release app:2 --message=Faster');
+  await ask('crash');
+  await button('Roll back', card).waitFor();
+  await ask('stackctl scale --detach demo_web=3');
+  await see('/3', row('demo', 'web'));
+  await page.reload();
+  await see(/Revision 2, deployed by .+: Faster/, card);
+  await see('app:1 -> app:2', card);
+  await button('Roll back', card).click();
+  await see('app:2 -> app:1', changes);
+  await see('3 -> 2', changes);
+  await photograph('roll-back');
+  await confirm('Roll back', 'Rolling back demo to revision 1');
+  await ask('expect app:1 app:1');
+  await ask('stackctl status --wait demo');
+
+  await ask('release missing:1 --detach --message=Broken');
+  await see('update failed', card);
+  await ask('stackctl scale --detach demo_web=3');
+  await see('3 replicas desired', card);
+  await page.reload();
+  await see(/Revision 4, deployed by .+: Broken/, card);
+  assert.equal(await card.locator('.reason').evaluate(reason => getComputedStyle(reason, '::first-letter').textTransform), 'none');
+  await button('Roll back', card).click();
+  await confirm('Roll back', 'Rolling back demo to revision 3');
+  await ask('stackctl status --wait demo');
+  await ask('release app:2 --canary=1');
+  await ask('stackctl abort demo');
+
+  await page.goto(`${address}#/stacks/demo/revisions`);
+  await see('superseded', revision(6));
+  await see('rolled back by tester', revision(6));
+  assert.equal(await revision(6).locator('.reason').count(), 0);
+  await see('missing:1', revision(4).locator('.reason'));
+  await photograph('outcomes');
+
+  await see('converged', revision(7));
+  await button('Roll back to 5').click();
+  await button('Roll back', dialog).click();
+  await see('Nothing was changed', page.locator('.notices'));
+  assert.doesNotMatch(await page.locator('.notices').innerText(), /Rolling back/);
+}
+
+/** Holds back the page's next action, and makes `change` to the cluster just before the dashboard receives it. */
+const beforeNextAction = change => page.route(/\/do\?/, async route => {
+  await ask(change);
+  await route.continue();
+}, { times: 1 });
+
+async function interruptedScenario() {
+  // The quorum is lost during a promotion. It returns with another canary, which the delayed request must not promote.
+  await ask('release app:2 --canary=1');
+  await button('Promote', problem('demo_web')).click();
+  await beforeNextAction('lose-quorum');
+  await button('Promote', dialog).click();
+  await see('quorum', banner);
+  await button('Close', dialog).click();
+  await page.goto(`${address}#/services/demo_web/logs`);
+  await see('Not live', region('Logs'));
+  assert.doesNotMatch(await region('Logs').innerText(), /has ended/);
+  await ask('stackctl abort demo');
+  await ask('release app:2 --canary=1');
+  await ask('end-outage');
+  await see(/has changed since you saw its revision 2|does not have a leader/, page.locator('.notices'));
+  await button('Dismiss').click();
+  await ask('expect app:1 app:2');
+  await live();
+  await see('Following', region('Logs'));
+
+  await button('Scale').click();
+  await beforeNextAction('freeze');
+  await button('Scale', dialog).click();
+  await see('quorum', banner);
+  await ask('stop-server');
+  await see('The result is unknown', dialog.getByRole('alert'));
+}
+
+const SCENARIOS = {
+  service: serviceScenario,
+  stack: stackScenario,
+  backup: backupScenario,
+  outage: outageScenario,
+  stale: staleScenario,
+  concurrent: concurrentScenario,
+  late: lateScenario,
+  interrupted: interruptedScenario,
+};
+
 try {
   await page.goto(address);
-  await { service: serviceScenario, stack: stackScenario, backup: backupScenario, outage: outageScenario, stale: staleScenario }[scenario]();
+  await SCENARIOS[scenario]();
   assert.deepEqual(errors, []);
 } catch (failure) {
   console.error(errors.join('\n'), await page.locator('body').innerText());

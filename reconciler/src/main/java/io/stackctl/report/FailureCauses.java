@@ -9,6 +9,7 @@ import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.RevisionOrigin;
 import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.cluster.reason.TaskError;
+import io.stackctl.release.Rollbacks;
 import io.stackctl.report.ReleaseFacts.WitnessedTask;
 import io.stackctl.rollout.ServiceVerdict;
 import java.time.Instant;
@@ -169,6 +170,25 @@ public final class FailureCauses {
                 .filter(next -> next.number() == revision.number() + 1)
                 .findFirst()
                 .flatMap(next -> undoneBy(stack, next));
+    }
+
+    /**
+     * Why a revision that another has followed was paused. The cluster does not record that, so it is the newest failure of a
+     * version that the revision introduced, for as long as the task history has one.
+     */
+    public Optional<FailureCause> ofAbandoned(Stack stack, StackRevision revision) {
+        if (!hasStopped(revision) || stack.current().equals(Optional.of(revision))) {
+            return Optional.empty();
+        }
+        Optional<StackRevision> before = Rollbacks.revision(stack, revision.number() - 1);
+        return facts.status().services().stream()
+                .flatMap(service -> service.tasks().stream().map(task -> new WitnessedTask(service, task)))
+                .filter(found -> found.task().phase().failure()
+                        && revision.specs().contains(found.task().spec())
+                        && before.filter(old -> old.specs().contains(found.task().spec()))
+                                .isEmpty())
+                .max(Comparator.comparing(found -> found.task().creationOrder()))
+                .map(found -> TaskFailureSummary.of(found.task(), found.service(), facts));
     }
 
     private static boolean hasStopped(StackRevision revision) {

@@ -1,20 +1,10 @@
 package io.stackctl.cli;
 
 import io.stackctl.cli.commands.dashboard.DashboardServer;
-import io.stackctl.cli.commands.dashboard.DashboardServer.CommandRunner;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.framework.ExitCode;
-import io.stackctl.cli.framework.GlobalOptions;
-import io.stackctl.cli.framework.Terminal;
-import io.stackctl.plan.Hazard;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import picocli.CommandLine.Command;
@@ -52,8 +42,8 @@ final class DashboardCommand implements Callable<Integer> {
         try (var client = context.connect()) {
             // Fail here if there is no cluster, rather than serve an empty page.
             var _ = client.nodes();
-            try (var server =
-                    DashboardServer.start(port, client, context.globals().stale, context.clock(), this::run)) {
+            try (var server = DashboardServer.start(
+                    port, client, context.globals().stale, context.clock(), new DashboardCommandRunner(context))) {
                 context.printLine(server.address());
                 context.terminal().out().flush();
                 // Block until a signal stops the process.
@@ -63,28 +53,5 @@ final class DashboardCommand implements Callable<Integer> {
             }
         }
         return ExitCode.SUCCESS.number();
-    }
-
-    /** Runs a command with the same connection options as the dashboard. */
-    private CommandRunner.Result run(List<String> line) {
-        var output = new ByteArrayOutputStream();
-        var notices = new ByteArrayOutputStream();
-        var terminal = new Terminal(
-                new PrintStream(output, true, StandardCharsets.UTF_8),
-                new PrintStream(notices, true, StandardCharsets.UTF_8),
-                InputStream.nullInputStream(),
-                false,
-                false);
-        var options = new GlobalOptions();
-        options.host = context.globals().host;
-        options.context = context.globals().context;
-        options.certificate = context.globals().certificate;
-        var childContext =
-                new CommandContext(terminal, context.environment(), context.clock(), context.connector(), options);
-        childContext.reserveStderr();
-        var hazards = new ArrayList<Hazard>();
-        int code = Stackctl.run(childContext, hazards, line.toArray(String[]::new));
-        return new CommandRunner.Result(
-                code, output.toString(StandardCharsets.UTF_8), notices.toString(StandardCharsets.UTF_8), hazards);
     }
 }

@@ -2,6 +2,7 @@ package io.stackctl.cli;
 
 import io.grpc.ManagedChannel;
 import io.stackctl.cli.client.ClusterClient;
+import io.stackctl.cli.commands.dashboard.DashboardServer.CommandRunner;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.GlobalOptions;
 import io.stackctl.cli.framework.Terminal;
@@ -12,6 +13,7 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -28,7 +30,6 @@ public record ProcessRun(int code, String out, String err, List<Hazard> hazards)
 
     private enum Terminals {
         NONE,
-        DASHBOARD,
         STDOUT,
         STDIN_AND_STDOUT
     }
@@ -47,14 +48,15 @@ public record ProcessRun(int code, String out, String err, List<Hazard> hazards)
         return run(cluster::channel, variables, err, Terminals.NONE, arguments);
     }
 
-    /** Runs the command as {@code stackctl dashboard} does for an action on its page. */
-    public static ProcessRun inDashboard(ProcessCluster cluster, String... arguments) {
-        return run(
-                cluster::channel,
+    /** What {@code stackctl dashboard} uses to run the actions on its page. */
+    public static CommandRunner dashboardRunner(Supplier<ManagedChannel> channels) {
+        var discarded = new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8);
+        return new DashboardCommandRunner(new CommandContext(
+                new Terminal(discarded, discarded, InputStream.nullInputStream(), false, false),
                 Map.of("USER", "tester"),
-                new ByteArrayOutputStream(),
-                Terminals.DASHBOARD,
-                arguments);
+                InstantSource.system(),
+                _ -> ClusterClient.over(channels.get()),
+                new GlobalOptions()));
     }
 
     /** Runs the command with stdout on a terminal. */
@@ -121,9 +123,6 @@ public record ProcessRun(int code, String out, String err, List<Hazard> hazards)
                 InstantSource.system(),
                 _ -> ClusterClient.over(channels.get()),
                 new GlobalOptions());
-        if (terminals == Terminals.DASHBOARD) {
-            context.reserveStderr();
-        }
         var hazards = new ArrayList<Hazard>();
         int code = Stackctl.run(context, hazards, arguments);
         return new ProcessRun(

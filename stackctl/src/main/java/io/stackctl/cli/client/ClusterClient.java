@@ -140,6 +140,11 @@ public final class ClusterClient implements AutoCloseable {
         return new ClusterClient(connection, ClientInterceptors.intercept(channel, new ChangeGuard(target)), onClose);
     }
 
+    /** Returns a client whose first change has the condition. Closing either client closes both. */
+    public ClusterClient withCondition(ConditionalChange condition) {
+        return new ClusterClient(connection, ClientInterceptors.intercept(channel, condition), onClose);
+    }
+
     /** Makes later plans and deploys ask the registries again. Until then, they share this client's earlier lookups. */
     public void forgetImageLookups() {
         command.renew();

@@ -16,6 +16,7 @@ import io.stackctl.node.control.loop.Publisher;
 import io.stackctl.node.control.probe.PortCheck;
 import io.stackctl.node.control.registry.ImageDigests;
 import io.stackctl.node.control.request.Certificates;
+import io.stackctl.node.control.request.IfUnchanged;
 import io.stackctl.node.control.request.StackRequests;
 import io.stackctl.node.control.rpc.Outbox;
 import io.stackctl.node.control.rpc.Replies;
@@ -28,6 +29,7 @@ import io.stackctl.release.RollbackIntent;
 import io.stackctl.release.RunTemplates;
 import io.stackctl.wire.DecodeException;
 import io.stackctl.wire.LockHolder;
+import io.stackctl.wire.SeenVersionCodec;
 import io.stackctl.wire.proto.AwaitRevisionReply;
 import io.stackctl.wire.proto.AwaitRevisionRequest;
 import io.stackctl.wire.proto.BackupPart;
@@ -235,7 +237,7 @@ public final class ControlService extends ControlGrpc.ControlImplBase {
             StackRequests.Deployed begun;
             try (var _ = lockForWrite(
                     message.getRequestId(), stacks, message.getLockToken(), message.getAuthor(), "rollback")) {
-                begun = Replies.await(loop.submit(request));
+                begun = Replies.await(loop.submit(IfUnchanged.of(request, SeenVersionCodec.fromMessage(message.getSeen()))));
                 locks.awaitsRollout(message.getLockToken());
             }
             return deploys.replyToRollback(begun, message.getName());

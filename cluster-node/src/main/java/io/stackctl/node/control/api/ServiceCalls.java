@@ -7,10 +7,12 @@ import io.stackctl.node.control.loop.Publisher;
 import io.stackctl.node.control.probe.PortCheck;
 import io.stackctl.node.control.registry.ImageDigests;
 import io.stackctl.node.control.registry.UncheckedImages;
+import io.stackctl.node.control.request.IfUnchanged;
 import io.stackctl.node.control.request.Lookup;
 import io.stackctl.node.control.request.ServiceRequests;
 import io.stackctl.node.control.rpc.Replies;
 import io.stackctl.wire.DecodeException;
+import io.stackctl.wire.SeenVersionCodec;
 import io.stackctl.wire.proto.CreateServiceRequest;
 import io.stackctl.wire.proto.RemoveContentsReply;
 import io.stackctl.wire.proto.RemoveContentsRequest;
@@ -66,7 +68,10 @@ final class ServiceCalls {
         var discovered = volumes.find(List.of(decoded.request().spec()));
         var notes = discovered.notes(publisher.state());
         var result = new DisprovenHazards(volumes)
-                .submit(discovered.wrap(decoded.request()), request -> parts.submit(request, message.getPartOfStack()));
+                .submit(
+                        IfUnchanged.of(
+                                discovered.wrap(decoded.request()), SeenVersionCodec.fromMessage(message.getSeen())),
+                        request -> parts.submit(request, message.getPartOfStack()));
         var current = Lookup.service(publisher.state(), message.getServiceId());
         return ServiceMessages.reply(result, current, decoded.unchecked()).toBuilder()
                 .addAllWarnings(portWarnings)
@@ -75,8 +80,10 @@ final class ServiceCalls {
                 .build();
     }
 
-    ServiceReply rollback(RollbackServiceRequest message) throws StatusException, InterruptedException {
-        var result = Replies.await(loop.submit(ServiceMessages.read(message)));
+    ServiceReply rollback(RollbackServiceRequest message)
+            throws StatusException, DecodeException, InterruptedException {
+        var result = Replies.await(loop.submit(
+                IfUnchanged.of(ServiceMessages.read(message), SeenVersionCodec.fromMessage(message.getSeen()))));
         var current = Lookup.service(publisher.state(), message.getNameOrId());
         return ServiceMessages.reply(result, current, UncheckedImages.NONE);
     }

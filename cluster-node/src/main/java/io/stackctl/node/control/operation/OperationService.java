@@ -6,11 +6,13 @@ import io.stackctl.cluster.RequestId;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.node.control.loop.ControlLoop;
 import io.stackctl.node.control.loop.Publisher;
+import io.stackctl.node.control.request.IfUnchanged;
 import io.stackctl.node.control.request.NamedServices;
 import io.stackctl.node.control.request.OperateServices;
 import io.stackctl.node.control.request.RebalanceServices;
 import io.stackctl.node.control.rpc.Replies;
 import io.stackctl.wire.OperationCodec;
+import io.stackctl.wire.SeenVersionCodec;
 import io.stackctl.wire.proto.OperateReply;
 import io.stackctl.wire.proto.OperateRequest;
 import io.stackctl.wire.proto.OperatedServiceMessage;
@@ -40,7 +42,8 @@ public final class OperationService extends OperationsGrpc.OperationsImplBase {
                     new RequestId(message.getRequestId()),
                     OperationCodec.fromMessage(message.getOperation()),
                     message.getNamesList());
-            return reply(Replies.await(loop.submit(request)), request.names(), publisher.state());
+            var seen = SeenVersionCodec.fromMessage(message.getSeen());
+            return reply(Replies.await(loop.submit(IfUnchanged.of(request, seen))), request.names(), publisher.state());
         });
     }
 

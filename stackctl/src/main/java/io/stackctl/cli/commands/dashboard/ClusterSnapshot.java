@@ -11,6 +11,8 @@ import io.stackctl.cluster.SyncLag;
 import io.stackctl.inspect.Fields;
 import io.stackctl.problem.Problem;
 import io.stackctl.release.AcceptedRevisions;
+import io.stackctl.release.Rollbacks;
+import io.stackctl.release.SeenVersion;
 import io.stackctl.report.ServiceState;
 import io.stackctl.template.Json;
 import io.stackctl.template.Value;
@@ -116,13 +118,15 @@ final class ClusterSnapshot {
     }
 
     private static Fields stack(Stack stack) {
-        var fields = new Fields().put("name", Value.of(stack.name()));
+        var fields = new Fields()
+                .put("name", Value.of(stack.name()))
+                .put("seen", Value.of(SeenTokens.format(SeenVersion.of(stack))));
         stack.current()
                 .ifPresent(revision -> fields.put("revision", Value.of(revision.number()))
                         .put("at", JsonValues.time(revision.at()))
                         .put("author", Value.of(revision.author()))
                         .put("message", Value.of(revision.message()))
-                        .put("unfinished", Value.of(ServiceFields.isUnfinished(revision))));
+                        .put("unfinished", Value.of(Rollbacks.isUnfinished(revision))));
         AcceptedRevisions.rollbackTarget(stack)
                 .ifPresent(revision -> fields.put("fallback", Value.of(revision.number())));
         return fields;

@@ -28,8 +28,9 @@ final class DashboardAction {
                 NUMBER.test(number)
                         ? Optional.of(accepting(parameters, "service", "scale", "--detach", name + "=" + number))
                         : Optional.empty();
-            case "restart" -> Optional.of(accepting(parameters, "service", "update", "--detach", "--force", name));
+            case "restart" -> Optional.of(accepting(parameters, "restart", "--detach", name));
             case "rollback" -> Optional.of(rollback(parameters, "service", "rollback", "--detach", name));
+            case "undo" -> Optional.of(rollback(parameters, "rollback", "--detach", "--lock-wait", "0", name));
             case "promote" -> Optional.of(List.of("promote", "--detach", name));
             case "abort" -> Optional.of(List.of("abort", "--detach", "--lock-wait", "0", name));
             case "resume" -> Optional.of(List.of("service", "resume", "--detach", name));

@@ -3,10 +3,12 @@ package io.stackctl.cli.commands.dashboard;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.stackctl.cli.client.ClusterClient;
+import io.stackctl.cli.client.ConditionalChange;
 import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.inspect.Fields;
 import io.stackctl.plan.Hazard;
 import io.stackctl.plan.HazardText;
+import io.stackctl.release.SeenVersion;
 import io.stackctl.template.Json;
 import io.stackctl.template.Value;
 import java.io.IOException;
@@ -41,6 +43,7 @@ public final class DashboardServer implements AutoCloseable {
     private final CommandRunner commands;
     private final ClusterWatch watch;
     private final DetailQueries details;
+    private final ActionPreviews previews;
     private final LogStream logs;
     private final EventHistory events;
     private final LastUpdate lastUpdate;
@@ -50,10 +53,11 @@ public final class DashboardServer implements AutoCloseable {
 
     /** Runs a stackctl command line on behalf of the user. */
     public interface CommandRunner {
-        /** The exit code of a command, what it wrote to stdout and to stderr, and the hazards for which it was refused. */
-        record Result(int code, String output, String notices, List<Hazard> hazards) {}
+        /** The exit code of a command, what it wrote to stdout and to stderr, the hazards for which it was refused, and its effect. */
+        record Result(int code, String output, String notices, List<Hazard> hazards, ConditionalChange.Effect effect) {}
 
-        Result run(List<String> line);
+        /** The manager refuses the command if one of the {@code seen} versions is no longer current. */
+        Result run(List<String> line, List<SeenVersion> seen);
     }
 
     private DashboardServer(
@@ -66,6 +70,7 @@ public final class DashboardServer implements AutoCloseable {
         this.commands = commands;
         this.watch = new ClusterWatch(client, clock);
         this.details = new DetailQueries(client, clock);
+        this.previews = new ActionPreviews(client);
         this.logs = new LogStream(client);
         this.events = new EventHistory(client);
         this.lastUpdate = new LastUpdate(client, events);
@@ -142,6 +147,7 @@ public final class DashboardServer implements AutoCloseable {
             case "task" -> sendOrNotFound(exchange, details.task(service, target), "Task " + target);
             case "placement" -> sendJson(exchange, details.placement(service));
             case "update" -> sendJson(exchange, lastUpdate.describe(service));
+            case "changes" -> sendOrNotFound(exchange, previews.changes(parameters), "The version");
             case "volumes" -> sendJson(exchange, details.volumes());
             case "networks" -> sendJson(exchange, details.networks());
             case "events" -> sendJson(exchange, events.newest(parameters));
@@ -224,17 +230,20 @@ public final class DashboardServer implements AutoCloseable {
 
     private void runAction(HttpExchange exchange, Map<String, String> parameters) throws IOException {
         var line = DashboardAction.commandLine(parameters);
-        if (!guard.allowsMutation(exchange) || line.isEmpty()) {
-            boolean scaling = guard.allowsMutation(exchange) && "scale".equals(parameters.get("what"));
+        var seen = SeenTokens.parse(parameters.getOrDefault("seen", ""));
+        if (!guard.allowsMutation(exchange) || line.isEmpty() || seen.isEmpty()) {
+            boolean scaling =
+                    guard.allowsMutation(exchange) && line.isEmpty() && "scale".equals(parameters.get("what"));
             var text = scaling ? "Enter a number of replicas.\n" : "Invalid request.\n";
             send(exchange, 400, TEXT, text);
             return;
         }
-        var result = commands.run(line.get());
+        var result = commands.run(line.get(), seen.get());
         sendJson(
                 exchange,
                 new Fields()
                         .put("code", Value.of(result.code()))
+                        .put("effect", JsonValues.lowerCase(result.effect()))
                         .put("text", Value.of(result.output() + result.notices()))
                         .put("notices", Value.of(result.notices()))
                         .put(

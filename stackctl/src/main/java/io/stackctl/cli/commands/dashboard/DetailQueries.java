@@ -31,7 +31,7 @@ final class DetailQueries {
         this.clock = clock;
     }
 
-    /** The revisions of a stack with their changes; empty if there is no such stack. */
+    /** The revisions of a stack with their changes and outcomes; empty if there is no such stack. */
     Optional<Value> history(String name) throws ClusterException, InterruptedException {
         var stack = client.stacks().stream()
                 .map(Responses.StackSummary::stack)
@@ -40,10 +40,13 @@ final class DetailQueries {
         if (stack.isEmpty()) {
             return Optional.empty();
         }
-        var services = client.services(Optional.of(name), List.of()).services();
+        var listed = client.tasks(Optional.of(name), List.of());
         var changes = RevisionChanges.of(client, stack.get(), RevisionChanges.Style.EDITS, true);
-        var rows = RevisionRows.of(stack.get(), services, clock.instant(), changes, UnaryOperator.identity());
-        return Optional.of(new Value.Items(List.copyOf(rows)));
+        var rows = RevisionRows.of(stack.get(), listed.services(), clock.instant(), changes, UnaryOperator.identity());
+        return Optional.of(new Fields()
+                .put("revisions", new Value.Items(List.copyOf(rows)))
+                .put("outcomes", RevisionOutcomes.of(stack.get(), listed, clock.instant()))
+                .value());
     }
 
     /** The settings and ended tasks of a service. Commands and environment variables may hold secrets and are left out. */

@@ -7,9 +7,11 @@ import io.stackctl.cli.commands.stack.RevisionChanges;
 import io.stackctl.cli.listing.RevisionRows;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.SpecKey;
+import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.Task;
 import io.stackctl.inspect.Fields;
+import io.stackctl.release.AcceptedRevisions;
 import io.stackctl.report.ServiceState;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.template.Value;
@@ -36,9 +38,11 @@ final class LastUpdate {
     Value describe(String name) throws ClusterException, InterruptedException {
         var fields = new Fields();
         for (var service : client.services(Optional.empty(), List.of(name)).services()) {
-            var update = findUpdate(service);
+            List<Stack> stacks =
+                    client.stacks().stream().map(Responses.StackSummary::stack).toList();
+            var update = findUpdate(service, stacks);
             if (update.isPresent()) {
-                addAuthor(fields, service, update.get().key());
+                addAuthor(fields, service, stacks, update.get().key());
                 update.get()
                         .before()
                         .ifPresent(before -> fields.put(
@@ -52,11 +56,13 @@ final class LastUpdate {
         return fields.value();
     }
 
-    private Optional<Update> findUpdate(ServiceState service) throws ClusterException, InterruptedException {
+    private Optional<Update> findUpdate(ServiceState service, List<Stack> stacks)
+            throws ClusterException, InterruptedException {
         var current = service.service().spec();
         var progress = service.service().progress();
         if (!progress.isUnfinishedRollback() && !(progress instanceof Progress.RolledBack)) {
-            return Optional.of(new Update(current, service.previousSpec(), service.spec()));
+            return releaseBeforeScaling(service, stacks)
+                    .or(() -> Optional.of(new Update(current, service.previousSpec(), service.spec())));
         }
         // A rollback clears the previous spec, so only the tasks still refer to the version that was undone.
         var specs = client.tasks(Optional.empty(), List.of(service.name())).specs();
@@ -67,14 +73,45 @@ final class LastUpdate {
                         .map(undone -> new Update(task.spec(), Optional.of(service.spec()), undone)));
     }
 
+    /** The release that gave the service its version, if the service has been scaled or restarted since. */
+    private Optional<Update> releaseBeforeScaling(ServiceState service, List<Stack> stacks)
+            throws ClusterException, InterruptedException {
+        Stack stack = stacks.stream()
+                .filter(candidate -> service.service().stack().equals(Optional.of(candidate.id())))
+                .findFirst()
+                .orElse(null);
+        if (stack == null) {
+            return Optional.empty();
+        }
+        Optional<StackRevision> release =
+                UndoScope.releaseOf(service, stack).filter(revision -> !revision.awaitsPreDeploy());
+        Optional<SpecKey> key = release.flatMap(
+                        revision -> revision.specOf(service.service().id()))
+                .filter(released -> !released.equals(service.service().spec()));
+        if (key.isEmpty()) {
+            return Optional.empty();
+        }
+        Optional<ServiceSpec> before = specIn(stack, AcceptedRevisions.rollbackTarget(stack), service);
+        return specIn(stack, release, service).map(after -> new Update(key.get(), before, after));
+    }
+
+    private Optional<ServiceSpec> specIn(Stack stack, Optional<StackRevision> revision, ServiceState service)
+            throws ClusterException, InterruptedException {
+        if (revision.isEmpty()) {
+            return Optional.empty();
+        }
+        return client.revisions().describe(stack.name(), revision.get().number()).services().stream()
+                .filter(spec -> spec.name().equals(service.name()))
+                .findFirst();
+    }
+
     /**
      * Adds who made the update. The author of a deploy comes from the stack revision; the author of a direct service
      * update is recorded only in the cluster's events.
      */
-    private void addAuthor(Fields fields, ServiceState service, SpecKey key)
+    private void addAuthor(Fields fields, ServiceState service, List<Stack> stacks, SpecKey key)
             throws ClusterException, InterruptedException {
-        Optional<StackRevision> deploy = client.stacks().stream()
-                .map(Responses.StackSummary::stack)
+        Optional<StackRevision> deploy = stacks.stream()
                 .flatMap(stack -> stack.revisions().stream())
                 .filter(revision -> revision.specs().contains(key))
                 .findFirst();

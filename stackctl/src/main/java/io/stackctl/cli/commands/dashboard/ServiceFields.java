@@ -7,15 +7,12 @@ import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Revision;
-import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.WaitReason;
 import io.stackctl.inspect.Fields;
-import io.stackctl.release.AcceptedRevisions;
-import io.stackctl.release.Release;
-import io.stackctl.release.Rollbacks;
+import io.stackctl.release.SeenVersion;
 import io.stackctl.report.FailureCauses;
 import io.stackctl.report.ReleaseFacts;
 import io.stackctl.report.Replicas;
@@ -26,6 +23,7 @@ import io.stackctl.report.TaskDescriptions;
 import io.stackctl.report.TaskFailureCause;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.PortSpec;
+import io.stackctl.spec.project.ProjectLifecycle;
 import io.stackctl.template.Value;
 import io.stackctl.view.StackPhase;
 import java.time.Instant;
@@ -66,6 +64,7 @@ final class ServiceFields {
                         "schedule",
                         new Fields().put("cron", Value.of(schedule.cron())).put("zone", Value.of(schedule.zone()))));
         service.service().due().ifPresent(due -> fields.put("due", JsonValues.time(due.at())));
+        UndoScope undo = UndoScope.of(service, stack);
         return fields.put("stack", Value.of(service.stackName().orElse("")))
                 .put("changed", JsonValues.time(service.service().updatedAt()))
                 .put("short", Value.of(service.shortName()))
@@ -79,7 +78,16 @@ final class ServiceFields {
                 .put("job", Value.of(service.spec().mode().job()))
                 .put("canary", Value.of(service.service().canary().isPresent()))
                 .put("reverting", Value.of(service.service().progress().isUnfinishedRollback()))
-                .put("undo", Value.of(rollbackScope(service.service(), stack)))
+                .put("undo", undo == UndoScope.NONE ? Value.of("") : JsonValues.lowerCase(undo))
+                .put("seen", Value.of(SeenTokens.format(SeenVersion.of(service.service()))))
+                .put(
+                        "inRevision",
+                        Value.of(stack.flatMap(Stack::current)
+                                .flatMap(revision ->
+                                        revision.specOf(service.service().id()))
+                                .isPresent()))
+                .put("stopped", Value.of(service.service().stopped()))
+                .put("restartsWith", Value.of(ProjectLifecycle.restartTriggers(service.spec())))
                 .put("onlyRestarted", Value.of(tasks.wasOnlyRestarted(service)))
                 .put("rollout", Value.of(rollout(service.service().progress())))
                 .put(
@@ -149,31 +157,6 @@ final class ServiceFields {
                 .distinct()
                 .sorted()
                 .toList();
-    }
-
-    /**
-     * Returns what a rollback of the service should undo: {@code release} if an unfinished deploy changed it, because
-     * the services of one deploy must be rolled back together; {@code service} if it has a previous spec; otherwise an
-     * empty string.
-     */
-    private static String rollbackScope(Service service, Optional<Stack> stack) {
-        boolean stackRollingBack = stack.flatMap(Rollbacks::unfinishedTarget).isPresent();
-        if (service.preDeploy() || stackRollingBack || service.progress().isUnfinishedRollback()) {
-            return "";
-        }
-        var unfinishedRevision = stack.flatMap(Stack::current).filter(ServiceFields::isUnfinished);
-        var lastSettledRevision = stack.flatMap(AcceptedRevisions::rollbackTarget);
-        if (unfinishedRevision.isPresent()
-                && lastSettledRevision.isPresent()
-                && !Release.key(unfinishedRevision.get(), service.id())
-                        .equals(Release.key(lastSettledRevision.get(), service.id()))) {
-            return "release";
-        }
-        return service.previous().isPresent() ? "service" : "";
-    }
-
-    static boolean isUnfinished(StackRevision revision) {
-        return revision.result() == StackRevision.Result.ROLLING || revision.result() == StackRevision.Result.PAUSED;
     }
 
     private static Fields port(PortSpec port) {

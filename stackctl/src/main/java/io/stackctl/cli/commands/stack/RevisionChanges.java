@@ -80,6 +80,11 @@ public final class RevisionChanges {
         return changes.lines.isEmpty() ? List.of("nothing") : List.copyOf(changes.lines);
     }
 
+    /** The lines that the history would show for a revision that made this change. */
+    public static List<String> edits(StackSpec before, StackSpec after) {
+        return between(before, after, Style.EDITS, true);
+    }
+
     /** One line for each edit of a service, as in {@code diff}. */
     public static List<String> edits(String stack, ServiceSpec before, ServiceSpec after) {
         return FieldLines.of(stack, fields(before, after), UnaryOperator.identity());

@@ -3,70 +3,119 @@ import { useConnected } from './connection.js';
 import { Fragment, createContext, h, useContext, useEffect, useLayoutEffect, useRef, useState } from './dom.js';
 import { count } from './format.js';
 import { useCluster } from './model.js';
-import { post } from './server.js';
+import { Change } from './parts/changes.js';
+import { post, useQuery } from './server.js';
 
 const NOTICE_MILLIS = 8000;
 const MOST_REPLICAS = 999_999_999;
+/** In a query for changes, this revision number stands for what the stack runs now. */
+const RUNNING = 0;
 
-export const scale = service => ({
+/**
+ * Every request names the versions of the stacks and services that its dialog describes. The manager refuses the request if
+ * one of them has changed.
+ */
+const request = (what, name, described, number) => ({
+  what,
+  name,
+  seen: described.map(item => item?.seen).filter(Boolean).join(','),
+  ...(number && { number }),
+});
+
+/** A rollback also undoes manual changes to the stack's services, which create no revision. */
+const withServices = stack => [stack, ...stack.services.filter(service => service.inRevision)];
+
+const sentences = (...parts) => parts.filter(Boolean).join(' ');
+
+export const scale = (service, stack) => ({
   label: 'Scale',
   title: `Scale ${service.name}`,
-  text: service.stack ? `The next deploy of ${service.stack} sets the count from its compose file again.` : '',
+  text: sentences(
+    service.stopped ? 'The service is stopped, and scaling starts it.' : `It is set to ${count(service.wanted, 'replica')} now.`,
+    service.canary && 'The canary stays held, and added tasks run the old version.',
+    service.stack && `The next deploy of ${service.stack} sets the count from its compose file again.`),
   replicas: service.wanted,
-  request: { what: 'scale', name: service.name },
+  request: request('scale', service.id, [stack, service]),
   done: number => `Scaling ${service.name} to ${count(Number(number), 'replica')}.`,
 });
 
-export const restart = service => ({
-  label: 'Restart',
-  title: `Restart ${service.name}?`,
-  text: 'All of its tasks are replaced according to its update settings.',
-  request: { what: 'restart', name: service.name },
-  done: () => `Restarting ${service.name}.`,
-});
+/** The services that restart together with this one, directly or indirectly. */
+function dependents(service, stack) {
+  const found = [service];
+  for (const { name } of found) {
+    found.push(...stack.services.filter(other => !other.job && !found.includes(other) && other.restartsWith.includes(name)));
+  }
+  return found.slice(1);
+}
 
-export const resume = service => ({
+export function restart(service, stack) {
+  const others = dependents(service, stack);
+  return {
+    label: 'Restart',
+    title: `Restart ${service.name}?`,
+    text: sentences(
+      service.stopped ? `The service is stopped, and starts with ${service.image}.` : `All of its tasks are replaced with tasks of ${service.image}, according to its update settings.`,
+      others.length > 0 && `These services depend on it and restart too: ${others.map(other => other.name).join(', ')}.`),
+    request: request('restart', service.id, [stack, service, ...others]),
+    done: () => `Restarting ${service.name}.`,
+  };
+}
+
+export const resume = (service, stack) => ({
   label: 'Resume',
   title: `Resume the ${service.reverting ? 'rollback' : 'update'} of ${service.name}?`,
-  text: 'It continues with the remaining tasks.',
-  request: { what: 'resume', name: service.name },
+  text: `The remaining tasks${service.canary ? ' of the canary' : ''} are replaced with tasks of ${service.image}.`,
+  request: request('resume', service.id, [stack, service]),
   done: () => `Resuming ${service.name}.`,
 });
 
-export const promote = name => ({
+export const promote = stack => ({
   label: 'Promote',
-  title: `Promote the canary of ${name}?`,
-  text: 'The remaining tasks are updated to the new version.',
-  request: { what: 'promote', name },
-  done: () => `Promoting ${name}.`,
+  title: `Promote revision ${stack.revision} of ${stack.name}?`,
+  text: `The remaining tasks of ${stack.services.filter(service => service.canary).map(service => service.name).join(', ')} get the canary's version.`,
+  changes: stack.fallback && { stack: stack.name, from: stack.fallback, to: stack.revision },
+  request: request('promote', stack.name, [stack]),
+  done: () => `Promoting ${stack.name}.`,
 });
 
 export const abort = stack => ({
   label: 'Abort',
   title: `Abort revision ${stack.revision} of ${stack.name}?`,
-  text: `Every service that revision ${stack.revision} changed returns to revision ${stack.fallback}.`,
-  request: { what: 'abort', name: stack.name },
+  text: `Every service that revision ${stack.revision} changed returns to revision ${stack.fallback}. Data in volumes stays as it is.`,
+  changes: { stack: stack.name, from: stack.revision, to: stack.fallback },
+  request: request('abort', stack.name, [stack]),
   done: () => `Rolling back ${stack.name} to revision ${stack.fallback}.`,
 });
 
-export const restore = (name, revision) => ({
+export const restore = (stack, revision) => ({
   label: 'Roll back',
-  title: `Roll back ${name} to revision ${revision}?`,
-  text: 'Every service returns to that revision, including its replica count, secrets and configs.',
-  request: { what: 'restore', name, number: revision },
-  done: () => `Rolling back ${name} to revision ${revision}.`,
+  title: `Roll back ${stack.name} to revision ${revision}?`,
+  text: 'Every service returns to that revision, including its replica count, secrets and configs. Data in volumes stays as it is.',
+  changes: { stack: stack.name, from: RUNNING, to: revision },
+  request: request('restore', stack.name, withServices(stack), revision),
+  done: () => `Rolling back ${stack.name} to revision ${revision}.`,
 });
 
-/** Undoes the unfinished release that changed the service, or else the service's last update. */
+/** Undoes the release that gave the service its version, or else the service's last update. */
 export function rollBack(service, stack) {
+  if (service.undo === 'revision') return restore(stack, stack.fallback);
+  if (service.undo === 'release' && service.canary && service.health.level === 'held') return abort(stack);
   if (service.undo === 'release') {
-    return { ...abort(stack), label: 'Roll back', title: `Roll back ${stack.name} to revision ${stack.fallback}?` };
+    const undone = abort(stack);
+    return {
+      ...undone,
+      label: 'Roll back',
+      title: `Roll back ${stack.name} to revision ${stack.fallback}?`,
+      text: `${undone.text} A service keeps its new version if that may have upgraded its data.`,
+      request: request('undo', stack.name, withServices(stack)),
+    };
   }
   return {
     label: 'Roll back',
     title: `Roll back ${service.name}?`,
     text: 'The service returns to its previous version.',
-    request: { what: 'rollback', name: service.name },
+    changes: { service: service.id },
+    request: request('rollback', service.id, [stack, service]),
     done: () => `Rolling back ${service.name}.`,
   };
 }
@@ -91,6 +140,12 @@ export function Actions({ children }) {
     const timer = setTimeout(setNotice, NOTICE_MILLIS);
     return () => clearTimeout(timer);
   }, [notice]);
+  // A dialog belongs to the page on which it was opened.
+  useEffect(() => {
+    const close = () => setAction();
+    addEventListener('hashchange', close);
+    return () => removeEventListener('hashchange', close);
+  }, []);
   const open = next => {
     setNotice();
     setAction(next);
@@ -106,6 +161,13 @@ export function Actions({ children }) {
 function replicasError(text) {
   if (!/^\d+$/.test(text)) return 'Enter a whole number of replicas, 0 or more.';
   return Number(text) > MOST_REPLICAS ? `Enter at most ${MOST_REPLICAS.toLocaleString('en')} replicas.` : '';
+}
+
+/** The action does not wait for this list, so that a slow manager cannot delay a rollback. */
+function Changes({ of }) {
+  const { data, error } = useQuery('changes', of);
+  if (!data) return h('p.faint', error ? `The changes are not available: ${error}` : 'Loading the changes…');
+  return h('pre.diff', { tabIndex: 0, 'aria-label': 'Changes' }, data.map(line => h(Change, { line })));
 }
 
 function Confirmation({ action, onDone, onClose }) {
@@ -130,24 +192,29 @@ function Confirmation({ action, onDone, onClose }) {
   async function submit(event) {
     event.preventDefault();
     if (invalid || running) return;
-    const request = scales ? { ...action.request, number: Number(replicas) } : action.request;
+    const parameters = scales ? { ...action.request, number: Number(replicas) } : action.request;
     setRunning(true);
     setError('');
-    const { failure, notices, accept = '' } = await post({ ...request, ...(accepted && { accept: tokens }), ...(keepsSecrets && { secrets: 'keep' }) });
+    const { failure, notices, changed, accept = '' } = await post({ ...parameters, ...(accepted && { accept: tokens }), ...(keepsSecrets && { secrets: 'keep' }) });
     setKeepsSecrets(false);
     setTokens(accept && accepted ? `${tokens},${accept}` : accept);
     setAccepted(false);
     setRunning(false);
     setError(failure);
-    if (!failure) dialog.current?.close();
-    // A browser may close the dialog on a repeated Escape, and the error must not be lost with it.
-    if (!failure || !dialog.current) onDone(failure || action.done(request.number), notices);
+    if (!failure) {
+      dialog.current?.close();
+      onDone(changed ? action.done(parameters.number) : 'Nothing was changed.', notices);
+    } else if (!dialog.current) {
+      // The dialog was closed while the action ran, and the error must not be lost with it.
+      onDone(action.title, failure);
+    }
   }
 
-  return h('dialog', { ref: dialog, 'aria-labelledby': 'dialog-title', onClose, onCancel: event => running && event.preventDefault() },
+  return h('dialog', { ref: dialog, 'aria-labelledby': 'dialog-title', onClose },
     h('form', { onSubmit: submit, noValidate: true },
       h('h2', { id: 'dialog-title' }, action.title),
       action.text && h('p.faint', action.text),
+      action.changes && h(Changes, { of: action.changes }),
       scales && h(Fragment,
         h('label.field', 'Replicas', h('input', {
           value: replicas,
@@ -161,7 +228,8 @@ function Confirmation({ action, onDone, onClose }) {
           },
         })),
         h('p.invalid', { id: 'replicas-error', 'aria-live': 'polite' }, invalid)),
-      !connected && h('p.invalid', 'Wait until the dashboard is connected again.'),
+      running && h('p.faint', 'Closing this dialog does not stop the action. Its result will appear as a notice.'),
+      !connected && !running && h('p.invalid', 'Wait until the dashboard is connected again.'),
       error && h('pre.error', { role: 'alert' }, error),
       offersKeeping && h('label.consent',
         h('input', { type: 'radio', name: 'secrets', checked: keepsSecrets, onChange: () => { setKeepsSecrets(true); setAccepted(false); } }),
@@ -173,6 +241,6 @@ function Confirmation({ action, onDone, onClose }) {
         h('input', { type: 'checkbox', checked: accepted, onChange: event => setAccepted(event.target.checked) }),
         'This is intended'),
       h('div.buttons',
-        h('button', { type: 'button', disabled: running, onClick: () => dialog.current.close() }, 'Cancel'),
+        h('button', { type: 'button', onClick: () => dialog.current.close() }, running || error ? 'Close' : 'Cancel'),
         h('button.primary', { type: 'submit', disabled: !connected, 'aria-disabled': running || Boolean(invalid) }, running ? 'Working…' : action.label))));
 }

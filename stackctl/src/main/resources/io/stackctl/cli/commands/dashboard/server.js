@@ -2,6 +2,7 @@
 import { useEffect, useState } from './dom.js';
 
 export const NOT_RESPONDING = 'stackctl dashboard is not responding. If you restarted it, open the new URL that it printed.';
+const UNKNOWN_RESULT = 'The result is unknown: the action may have taken effect, or still may. Check the page once it is live again.';
 export const RECONNECT_MILLIS = 3000;
 
 /** Hidden tabs close their streams and stop polling, because a browser opens only six connections to one server. */
@@ -55,17 +56,19 @@ export function useQuery(path, parameters = {}, { every, version } = {}) {
 }
 
 /**
- * Runs an action. Returns `failure`, which is empty if the cluster accepted it, and the command's `notices`, such as warnings.
+ * Runs an action. Returns `failure`, which is empty if the cluster accepted it, whether it `changed` anything, and the
+ * command's `notices`, such as warnings.
  * If the action has hazards, `failure` describes them, and `accept` has their tokens.
  */
 export async function post(parameters) {
   try {
     const response = await fetch(`do?${new URLSearchParams(parameters)}`, { method: 'POST', headers: { 'X-Stackctl': 'page' } });
     const result = response.ok ? await response.json() : { code: 1, text: await response.text() };
-    if (result.code === 0) return { failure: '', notices: result.notices.trim() };
+    if (result.code === 0) return { failure: '', changed: result.effect === 'changed', notices: result.notices.trim() };
     if (result.accept) return { failure: `Nothing was changed, because this would do harm:\n${result.harm}`, accept: result.accept };
-    return { failure: result.text.trim() || `The command exited with code ${result.code}.` };
+    const failure = result.text.trim() || `The command exited with code ${result.code}.`;
+    return { failure: result.effect === 'unknown' ? `${UNKNOWN_RESULT}\n${failure}` : failure };
   } catch {
-    return { failure: NOT_RESPONDING };
+    return { failure: `${UNKNOWN_RESULT}\n${NOT_RESPONDING}` };
   }
 }

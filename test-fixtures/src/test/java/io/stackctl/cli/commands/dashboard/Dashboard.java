@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cli.ProcessRun;
 import io.stackctl.cli.client.ClusterClient;
+import io.stackctl.cli.client.ConditionalChange;
 import io.stackctl.cluster.BackupStatus;
 import io.stackctl.cluster.Grant;
 import io.stackctl.cluster.Phase;
@@ -11,6 +12,7 @@ import io.stackctl.cluster.Task;
 import io.stackctl.fixtures.Await;
 import io.stackctl.node.agent.ProcessCluster;
 import io.stackctl.plan.Hazard;
+import io.stackctl.release.SeenVersion;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -22,6 +24,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A dashboard for a single-node cluster with a fake engine and a stack named demo. */
 final class Dashboard implements AutoCloseable {
@@ -53,15 +57,16 @@ final class Dashboard implements AutoCloseable {
         cluster.engine().addImage("app:2");
         client = ClusterClient.over(
                 cluster.channel(new RefusedCalls(refused), role, new ReportedBackups(backups), outage));
-        server = DashboardServer.start(0, client, staleReads, InstantSource.system(), line -> {
+        var runner = ProcessRun.dashboardRunner(() -> cluster.channel(outage));
+        server = DashboardServer.start(0, client, staleReads, InstantSource.system(), (line, seen) -> {
             List<Hazard> refusedHazards = hazards.stream()
                     .filter(hazard -> line.contains("scale") && !line.contains("--accept=" + hazard.token()))
                     .toList();
             if (!refusedHazards.isEmpty()) {
-                return new DashboardServer.CommandRunner.Result(8, "", "refused", refusedHazards);
+                return new DashboardServer.CommandRunner.Result(
+                        8, "", "refused", refusedHazards, ConditionalChange.Effect.NONE);
             }
-            var run = ProcessRun.inDashboard(cluster, line.toArray(String[]::new));
-            return new DashboardServer.CommandRunner.Result(run.code(), run.out(), run.err(), run.hazards());
+            return runner.run(line, seen);
         });
         deploy("app:1", 2);
     }
@@ -122,6 +127,16 @@ final class Dashboard implements AutoCloseable {
                 .sorted(Comparator.comparing(Task::slot))
                 .map(task -> task.id().value())
                 .toList();
+    }
+
+    /** The query parameter with which a page says that it saw every stack and service as it is now. */
+    String seen() {
+        var state = cluster.state();
+        return Stream.<SeenVersion>concat(
+                        state.stacks().values().map(SeenVersion::of),
+                        state.services().values().map(SeenVersion::of))
+                .map(SeenTokens::format)
+                .collect(Collectors.joining(",", "&seen=", ""));
     }
 
     /** The status appears with the next revision of the cluster. */

@@ -5,13 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stackctl.cli.FakeVolumes;
 import io.stackctl.cluster.BackupStatus;
 import io.stackctl.cluster.Grant;
+import io.stackctl.fixtures.Await;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -115,6 +118,66 @@ class DashboardPageTest {
                     default -> throw new AssertionError(request);
                 }
             });
+        }
+    }
+
+    @Test
+    void anActionAppliesOnlyToWhatItsDialogDescribes() throws Exception {
+        try (var dashboard = new Dashboard(directory)) {
+            dashboard.cluster().engine().addImage("app:3");
+            browse(dashboard, "concurrent", request -> actAsSecondClient(dashboard, request));
+        }
+    }
+
+    @Test
+    void aReleaseThatCrashesAfterItConvergedIsRolledBack() throws Exception {
+        try (var dashboard = new Dashboard(directory)) {
+            browse(dashboard, "late", request -> actAsSecondClient(dashboard, request));
+        }
+    }
+
+    @Test
+    void anActionThatMeetsAnOutageReportsWhatIsKnown() throws Exception {
+        try (var dashboard = new Dashboard(directory)) {
+            browse(dashboard, "interrupted", request -> actAsSecondClient(dashboard, request));
+        }
+    }
+
+    /** A request is a command line of stackctl, or one of the steps below with its arguments. */
+    private static void actAsSecondClient(Dashboard dashboard, String request) throws IOException {
+        List<String> words = List.of(request.split(" ", -1));
+        List<String> arguments = words.subList(1, words.size());
+        switch (words.getFirst()) {
+            case "stackctl" -> dashboard.good(arguments.toArray(String[]::new));
+            case "release" ->
+                dashboard.deploy(
+                        "demo",
+                        """
+                        services:
+                          web:
+                            image: %s
+                            deploy:
+                              replicas: 2
+                              restart_policy: {delay: 1h}
+                              update_config: {monitor: 1ms, failure_action: pause}
+                              rollback_config: {monitor: 1ms}
+                        """.formatted(arguments.getFirst()),
+                        arguments.stream().skip(1).toArray(String[]::new));
+            case "expect" ->
+                Await.until(
+                        "web runs " + arguments,
+                        Dashboard.LIMIT,
+                        () -> Stream.of("app:1", "app:2", "app:3")
+                                .flatMap(image -> dashboard.running("demo_web", image).stream()
+                                        .map(_ -> image))
+                                .toList()
+                                .equals(arguments));
+            case "crash" -> dashboard.cluster().engine().exit(dashboard.runningTask("demo_web", "app:2"), 1);
+            case "lose-quorum" -> dashboard.outage().loseQuorum();
+            case "freeze" -> dashboard.outage().freeze();
+            case "end-outage" -> dashboard.outage().end();
+            case "stop-server" -> dashboard.stopServer();
+            default -> throw new AssertionError(request);
         }
     }
 

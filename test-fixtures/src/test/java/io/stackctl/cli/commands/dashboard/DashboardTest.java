@@ -2,7 +2,13 @@ package io.stackctl.cli.commands.dashboard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.ClientCall;
+import io.grpc.ClientInterceptor;
+import io.grpc.MethodDescriptor;
 import io.stackctl.cli.ProcessRun;
+import io.stackctl.cli.client.ConditionalChange;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -12,10 +18,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -89,7 +97,7 @@ class DashboardTest {
 
     @Test
     void anotherSiteLearnsAndChangesNothingEvenWithTheAddress() throws Exception {
-        var scale = own("do?what=scale&name=demo_web&number=5");
+        var scale = own("do?what=scale&name=demo_web&number=5" + dashboard.seen());
         var marked = "X-Stackctl: page";
         assertThat(query("POST", scale, marked, "Origin: https://example.com")).startsWith("HTTP/1.1 404");
         assertThat(query("POST", scale, marked, "Sec-Fetch-Site: cross-site")).startsWith("HTTP/1.1 404");
@@ -107,7 +115,8 @@ class DashboardTest {
         try (var socket = send("GET", own("cluster"));
                 var events = reader(socket)) {
             awaitEvent(events, data -> data.contains("\"replicas\":\"2/2\""));
-            assertThat(query("POST", own("do?what=scale&name=demo_web&number=3"), "X-Stackctl: page"))
+            assertThat(query(
+                            "POST", own("do?what=scale&name=demo_web&number=3" + dashboard.seen()), "X-Stackctl: page"))
                     .contains("\"code\":0");
             awaitEvent(events, data -> data.contains("\"replicas\":\"3/3\"") && data.contains("\"demo_web.3\""));
         }
@@ -125,14 +134,14 @@ class DashboardTest {
                 "demo_web");
         assertThat(spread.err()).contains("WARNING: service demo_web: spreading over node.labels.zoen");
 
-        assertThat(query("POST", own("do?what=scale&name=demo_web&number=3"), "X-Stackctl: page"))
+        assertThat(query("POST", own("do?what=scale&name=demo_web&number=3" + dashboard.seen()), "X-Stackctl: page"))
                 .contains("\"code\":0", "\"notices\":\"WARNING: service demo_web: spreading over node.labels.zoen");
     }
 
     @Test
     void anActionWithAHazardRunsOnceItsTokenIsSent() throws Exception {
         dashboard.splitVolume();
-        String scale = "do?what=scale&name=demo_web&number=3";
+        String scale = "do?what=scale&name=demo_web&number=3" + dashboard.seen();
 
         assertThat(query("POST", own(scale), "X-Stackctl: page"))
                 .contains("\"code\":8", "\"harm\":\"the replicas would", "\"accept\":\"split:demo_data\"");
@@ -142,11 +151,67 @@ class DashboardTest {
 
     @Test
     void whatACommandRefusesIsReportedWithItsMessage() throws Exception {
-        assertThat(query("POST", own("do?what=restart&name=none"), "X-Stackctl: page"))
+        assertThat(query("POST", own("do?what=restart&name=none" + dashboard.seen()), "X-Stackctl: page"))
                 .contains("\"code\":1")
                 .contains("no such service: none");
-        assertThat(query("POST", own("do?what=scale&name=--help&number=1"), "X-Stackctl: page"))
+        assertThat(query("POST", own("do?what=scale&name=--help&number=1" + dashboard.seen()), "X-Stackctl: page"))
                 .startsWith("HTTP/1.1 400");
+    }
+
+    @Test
+    @Tag("slow")
+    void noActionAppliesToAStackThatHasChangedSinceItWasSeen() throws Exception {
+        String seen = dashboard.seen();
+        dashboard.deploy("demo", """
+                services:
+                  web: {image: "app:2", deploy: {replicas: 2, update_config: {monitor: 1ms}}}
+                """, "--canary=1");
+        var before = dashboard.cluster().state();
+
+        for (String action : List.of(
+                "scale&name=demo_web&number=3",
+                "rollback&name=demo_web",
+                "resume&name=demo_web",
+                "promote&name=demo",
+                "abort&name=demo",
+                "undo&name=demo",
+                "restore&name=demo&number=1")) {
+            assertThat(query("POST", own("do?what=" + action + seen), "X-Stackctl: page"))
+                    .as(action)
+                    .contains("\"code\":7", "\"effect\":\"none\"", "demo has changed since you saw its revision 1");
+            assertThat(query("POST", own("do?what=" + action), "X-Stackctl: page"))
+                    .startsWith("HTTP/1.1 400");
+        }
+        assertThat(dashboard.cluster().state().services().values())
+                .containsExactlyElementsOf(before.services().values().toList());
+    }
+
+    @Test
+    @Tag("slow")
+    void aStackThatWasRemovedAndDeployedAgainIsNotTheOneThatWasSeen() throws Exception {
+        String seen = dashboard.seen();
+        dashboard.good("rm", "demo");
+        dashboard.deploy("app:2", 2);
+
+        assertThat(query("POST", own("do?what=restart&name=demo_web" + seen), "X-Stackctl: page"))
+                .contains("\"code\":7", "demo has changed");
+    }
+
+    @Test
+    void aChangeWithoutAResponseHasAnUnknownEffect() throws Exception {
+        ClientInterceptor timeOut = new ClientInterceptor() {
+            @Override
+            public <Q, R> ClientCall<Q, R> interceptCall(
+                    MethodDescriptor<Q, R> method, CallOptions options, Channel next) {
+                boolean isChange = "Operate".equals(method.getBareMethodName());
+                return next.newCall(method, isChange ? options.withDeadlineAfter(-1, TimeUnit.SECONDS) : options);
+            }
+        };
+        var result = ProcessRun.dashboardRunner(() -> dashboard.cluster().channel(timeOut))
+                .run(List.of("promote", "--detach", "demo"), List.of());
+
+        assertThat(result.code()).isOne();
+        assertThat(result.effect()).isEqualTo(ConditionalChange.Effect.UNKNOWN);
     }
 
     @Test

@@ -404,7 +404,7 @@ class DashboardViewsTest {
     }
 
     private void act(String what, String name) throws IOException {
-        var connection = open("do?what=" + what + "&name=" + name);
+        var connection = open("do?what=" + what + "&name=" + name + dashboard.seen());
         connection.setRequestMethod("POST");
         connection.setRequestProperty("X-Stackctl", "page");
         assertThat(connection.getInputStream()).asString(StandardCharsets.UTF_8).contains("\"code\":0");

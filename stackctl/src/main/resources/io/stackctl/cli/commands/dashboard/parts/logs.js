@@ -94,8 +94,18 @@ export function Logs({ source, tasks }) {
     following.current = true;
   };
 
-  const activity = useConnected() ? 'Following' : 'Not live';
-  const progress = frozen ? `Paused, ${count(live.received - frozen.received, 'new line')}` : live.ended ? 'The log has ended' : activity;
+  // An outage ends a stream too, so the log is opened again once the page is live.
+  const connected = useConnected();
+  const interrupted = useRef(false);
+  useEffect(() => {
+    if (!connected) interrupted.current = true;
+    if (!connected || !live.ended || !interrupted.current) return;
+    interrupted.current = false;
+    setAttempt(before => before + 1);
+  }, [connected, live.ended]);
+
+  const activity = live.ended ? 'The log has ended' : 'Following';
+  const progress = frozen ? `Paused, ${count(live.received - frozen.received, 'new line')}` : connected ? activity : 'Not live';
   return h('section.card.logs', { 'aria-label': 'Logs' },
     h('header',
       h('input', { type: 'search', 'aria-label': 'Search the log', placeholder: 'Search the log', value: search, onInput: event => setSearch(event.target.value) }),
@@ -107,7 +117,8 @@ export function Logs({ source, tasks }) {
         : h('button', { onClick: () => setFrozen(frozen ? undefined : live) }, frozen ? 'Resume' : 'Pause'),
       h('span.faint', `${progress} · ${matcher ? `${lines.length} of ` : ''}${count(log.lines.length, 'line')}`)),
     live.warnings.map(warning => h('p.footnote', warning)),
+    matcher && h('p.footnote', `Only the latest ${count(log.lines.length, 'line')} on this page can be searched. For older lines, use stackctl logs.`),
     h('div.pane', { ref: pane, onScroll, tabIndex: 0, role: 'log', 'aria-live': 'off', 'aria-label': 'Log lines' },
       lines.map(line => h(Line, { key: line.number, line, matcher, node: cluster.node(line.node)?.name ?? line.node })),
-      !lines.length && h('p.empty', log.lines.length ? 'No line matches the search.' : 'No log lines.')));
+      !lines.length && h('p.empty', log.lines.length ? 'None of these lines matches the search.' : 'No log lines.')));
 }

@@ -1,12 +1,12 @@
 // Cards for the services, nodes and backups that need attention: what is wrong, why, and what to do.
-import { ActionButton, abort, promote, resume, rollBack } from '../actions.js';
+import { ActionButton, promote, resume, rollBack } from '../actions.js';
 import { Fragment, h, useState } from '../dom.js';
 import { count, duration, join, withoutColors } from '../format.js';
 import { groupBy, needsAttention, troubleFirst, useCluster } from '../model.js';
 import { nodeUrl, serviceUrl, taskUrl } from '../routes.js';
 import { useQuery } from '../server.js';
 import { Badge, NodeLink, Time, commaSeparated, withCode } from './basics.js';
-import { Change } from './revisions.js';
+import { Change } from './changes.js';
 import { Replicas, Versions, betweenVersions } from './services.js';
 
 /** Each card fetches a log, so a cluster-wide failure does not open all of them at once. */
@@ -85,13 +85,14 @@ export function remedies(service, stack) {
   const { level, code } = service.health;
   const rollback = service.undo ? [rollBack(service, stack)] : [];
   if (level === 'held' && service.canary) {
-    return [promote(service.stack || service.name), ...(service.undo === 'release' ? [abort(stack)] : rollback)];
+    return [promote(stack), ...rollback];
   }
-  if (level === 'held') return [resume(service), ...rollback];
-  if (code === 'ROLLBACK_FAILED') return [resume(service)];
-  if (undoesOnlyRestart(service)) return service.rollout === 'paused' ? [resume(service)] : [];
-  // Without a rollout in progress, the previous version is not known to be better.
-  return needsAttention(service) && ['updating', 'paused'].includes(service.rollout) ? rollback : [];
+  if (level === 'held') return [resume(service, stack), ...rollback];
+  if (code === 'ROLLBACK_FAILED') return [resume(service, stack)];
+  if (undoesOnlyRestart(service)) return service.rollout === 'paused' ? [resume(service, stack)] : [];
+  // A release can fail after it has converged. Otherwise, only an unfinished rollout suggests that the previous version is better.
+  const suspect = service.undo === 'revision' || ['updating', 'paused'].includes(service.rollout);
+  return needsAttention(service) && suspect ? rollback : [];
 }
 
 /** `own` is set on the service's own page, whose heading already has its name. */
@@ -118,7 +119,7 @@ export function ServiceProblem({ service, own }) {
           task.probe.length > 0 && h('pre.excerpt', task.probe.map(line => `health check: ${line}`).join('\n')),
           task.hasLog && h(Excerpt, { id: task.id }),
           h('a', { href: taskUrl(service.name, task.id) }, `Open task ${task.name}`)),
-        service.rollout && needsAttention(service) && h(LastUpdate, { service }))),
+        (service.rollout || service.undo === 'revision') && needsAttention(service) && h(LastUpdate, { service }))),
     h(Fix, { remedy }),
     h(Symptoms, { problems: folded }));
 }
