@@ -1,6 +1,25 @@
 # shellcheck shell=sh
 # Finds the JDK and Maven for ./install, on any system. Sourced after java-home.sh and debian-packages.sh.
 
+is_amazon_linux() {
+  grep -Eqs '^ID="?amzn"?$' /etc/os-release
+}
+
+# The protobuf plugin of gRPC, which the build runs, is linked to glibc and needs macOS 14. Prints what this system lacks, if anything.
+unsupported_system() {
+  if [ "$(uname -s)" = Darwin ]; then
+    case $(sw_vers -productVersion 2>/dev/null) in 1[0-3].*) echo "macOS 14 or newer" ;; esac
+  else
+    case $(ldd --version 2>&1) in musl*) echo "glibc, but this system has musl" ;; esac
+  fi
+}
+
+# explain_unsupported_system: succeeds if it has printed why the build cannot work here.
+explain_unsupported_system() {
+  tools_lack=$(unsupported_system)
+  [ -n "$tools_lack" ] && echo "the build needs $tools_lack; run ./package on another system, and use its portable client archive here"
+}
+
 # install_command TOOL...: prints the command that installs these of "jdk" and "maven" on this system, or nothing if it is unknown.
 install_command() {
   tools_sudo='sudo '
@@ -11,12 +30,11 @@ install_command() {
     tools_command="${tools_sudo}apt-get update && ${tools_sudo}apt-get install" tools_jdk=openjdk-25-jdk-headless
   elif has_program dnf; then
     tools_command="${tools_sudo}dnf install" tools_jdk='java-25-openjdk-devel java-25-openjdk-jmods'
+    ! is_amazon_linux || tools_jdk='java-25-amazon-corretto-devel java-25-amazon-corretto-jmods'
   elif has_program zypper; then
     tools_command="${tools_sudo}zypper install" tools_jdk='java-25-openjdk-devel java-25-openjdk-jmods'
   elif has_program pacman; then
     tools_command="${tools_sudo}pacman -S" tools_jdk=jdk-openjdk
-  elif has_program apk; then
-    tools_command="${tools_sudo}apk add" tools_jdk=openjdk25
   elif has_program brew; then
     tools_command='brew install' tools_jdk=openjdk
   else
@@ -38,6 +56,7 @@ report_missing() {
     maven) echo "install: Maven is required, but was not found." ;;
     *) echo "install: JDK 25 or newer and Maven are required, but were not found." ;;
   esac
+  ! explain_unsupported_system || return 0
   remedy=$(install_command "$@")
   [ -z "$remedy" ] || printf 'Run this command, and then ./install again:\n\n  %s\n\n' "$remedy"
   case $remedy in brew*) has_program brew || echo "Homebrew is available from https://brew.sh." ;; esac
@@ -59,6 +78,7 @@ install_tools_with_apt() {
 
 # Says why the build may have failed. Ubuntu 22.04 and RHEL 9 package a Maven that is too old for the protobuf plugin.
 explain_failed_build() {
+  ! explain_unsupported_system || return 0
   case $(mvn -B -v 2>/dev/null) in
     *'Apache Maven 3.'[0-7].*) echo "the build needs Maven 3.8 or newer; get it from https://maven.apache.org, and put it first on your PATH" ;;
     *) echo "the build failed, so nothing was installed; see the errors above" ;;

@@ -73,6 +73,9 @@ stackctl_launch() {
   case $stackctl_java_home in *=*) stackctl_fail "cannot use $stackctl_java_home: the JVM's path must not contain '='" ;; esac
   case $stackctl_jar in *:*) stackctl_fail "cannot run from $stackctl_home: the path must not contain ':'" ;; esac
 
+  # The launchers' tuning and diagnostic options may be removed from any later Java, which must still start.
+  stackctl_options="-XX:+IgnoreUnrecognizedVMOptions $stackctl_options"
+
   # The AOT cache from packaging/train: that of the node's role if there is one, otherwise that of the program.
   stackctl_cache=${stackctl_jar%-launcher.jar}-${stackctl_role-}.aot
   stackctl_fits "$stackctl_cache" || stackctl_cache=${stackctl_jar%-launcher.jar}.aot

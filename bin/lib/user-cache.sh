@@ -33,7 +33,8 @@ stackctl_train() {
   (
     umask 077
     mkdir -p "${stackctl_user_cache%/*}" && cd / &&
-      exec env -i PATH="$PATH" LC_ALL=C.UTF-8 "$stackctl_java_home/bin/java" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData \
+      exec env -i PATH="$PATH" LC_ALL=C.UTF-8 "$stackctl_java_home/bin/java" -XX:+IgnoreUnrecognizedVMOptions \
+        -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData \
         --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -cp "$stackctl_home/jars/stackctl-launcher.jar" \
         io.stackctl.cli.client.training.CacheTrainer "$stackctl_home" "$stackctl_caches" "$stackctl_user_cache"
   )

@@ -9,6 +9,11 @@
 #
 # Instead of the last three, you can set STACKCTL_IMAGE to the client image in your registry.
 #
+# To build images, let both jobs extend .stackctl-docker in your own file:
+#
+#   stackctl-diff: {extends: .stackctl-docker}
+#   stackctl-deploy: {extends: .stackctl-docker}
+#
 # An admin lets only a push to main deploy. --workflow names the top-level pipeline file, not this included one:
 #
 #   stackctl swarm trust add shop --provider gitlab --repository-id ID --role deploy --stack shop \
@@ -18,7 +23,8 @@
 
 variables:
   STACKCTL_IMAGE: maven:3.9.11-eclipse-temurin-25
-  # With --project in STACKCTL_OPTIONS, auto finds the files as Compose does, including the override file. The client image cannot build images.
+  STACKCTL_DOCKER_IMAGE: docker:28.5.1-dind
+  # With --project in STACKCTL_OPTIONS, auto finds the files as Compose does, including the override file.
   # Otherwise it is the first of docker-compose.yml, compose.yaml, compose.yml and docker-compose.yaml that exists.
   STACKCTL_COMPOSE_FILES: auto
   STACKCTL_RULE: ""
@@ -62,8 +68,9 @@ variables:
           (
             git -c init.defaultBranch=main init --quiet "$stackctl_work/source"
             cd "$stackctl_work/source" || exit
-            # Only this GitLab gets the job's token.
-            GIT_TERMINAL_PROMPT=0 git -c "credential.$CI_SERVER_URL.helper=!printf 'username=gitlab-ci-token\npassword=%s\n' \"\$CI_JOB_TOKEN\"; :" \
+            # Only this GitLab gets the job's token. The runner sets a private CA only for its own checkout.
+            GIT_TERMINAL_PROMPT=0 git ${CI_SERVER_TLS_CA_FILE:+-c "http.$CI_SERVER_URL.sslCAInfo=$CI_SERVER_TLS_CA_FILE"} \
+              -c "credential.$CI_SERVER_URL.helper=!printf 'username=gitlab-ci-token\npassword=%s\n' \"\$CI_JOB_TOKEN\"; :" \
               fetch --quiet --depth 1 -- "$STACKCTL_SOURCE_REPOSITORY" "$STACKCTL_SOURCE_COMMIT" ||
               stackctl_fail "cannot fetch the commit $STACKCTL_SOURCE_COMMIT: check STACKCTL_SOURCE_REPOSITORY and STACKCTL_SOURCE_COMMIT, and that this job may read that repository"
             git -c core.autocrlf=false checkout --quiet --detach "$STACKCTL_SOURCE_COMMIT"
@@ -75,6 +82,23 @@ variables:
           [ "$STACKCTL_CACHE_POLICY" != pull-push ] || tar -cf "$stackctl_archive" -C "$stackctl_work" "${stackctl_prefix##*/}"
         fi
         export PATH="$stackctl_prefix/bin:$PATH"
+      fi
+    - |
+      if [ -n "${STACKCTL_DOCKER_PROGRAMS-}" ]; then
+        # The service copies its programs before it starts the engine, so they are complete once that answers.
+        stackctl_docker=$(mktemp -d) stackctl_attempts=0
+        until { cp "$STACKCTL_DOCKER_PROGRAMS/docker" "$stackctl_docker/" && "$stackctl_docker/docker" version; } >"$stackctl_docker/log" 2>&1; do
+          stackctl_attempts=$((stackctl_attempts + 1))
+          if [ "$stackctl_attempts" = 60 ]; then
+            cat "$stackctl_docker/log" >&2
+            echo "the docker service does not answer: the runner must be privileged, and share the volume $STACKCTL_DOCKER_PROGRAMS with its services" >&2
+            exit 1
+          fi
+          sleep 1
+        done
+        mkdir -p "${DOCKER_CONFIG:-$HOME/.docker}/cli-plugins"
+        cp "$STACKCTL_DOCKER_PROGRAMS/docker-buildx" "${DOCKER_CONFIG:-$HOME/.docker}/cli-plugins/"
+        export PATH="$stackctl_docker:$PATH"
       fi
     # Outside the project directory, so that the certificate cannot end up in a cache or an artifact.
     - export STACKCTL_CERTIFICATE="$(mktemp -d)/job.pem"
@@ -105,6 +129,28 @@ variables:
       }
     - stackctl_choose_files $STACKCTL_OPTIONS
     - stackctl diff ${stackctl_files:+-c "$stackctl_files"} -o markdown $STACKCTL_OPTIONS -- "$STACKCTL_STACK" > stackctl-plan.md
+
+# Adds a Docker Engine. The job's image has no Docker CLI, so the service shares its own, which is statically linked, along with its certificates.
+.stackctl-docker:
+  extends: .stackctl
+  services:
+    - name: $STACKCTL_DOCKER_IMAGE
+      alias: docker
+      entrypoint:
+        - sh
+        - -ec
+        - |
+          mkdir -p /certs/client
+          cp -f /usr/local/bin/docker /usr/local/libexec/docker/cli-plugins/docker-buildx /certs/client/
+          exec dockerd-entrypoint.sh
+  variables:
+    DOCKER_HOST: tcp://docker:2376
+    DOCKER_TLS_CERTDIR: /certs
+    DOCKER_TLS_VERIFY: "1"
+    DOCKER_CERT_PATH: /certs/client
+    STACKCTL_DOCKER_PROGRAMS: /certs/client
+    # The engine requests the registries' tokens itself, because the client image has no CA certificates for Buildx.
+    BUILDKIT_NO_CLIENT_TOKEN: "true"
 
 stackctl-diff:
   extends: .stackctl

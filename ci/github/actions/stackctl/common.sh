@@ -15,7 +15,7 @@ chosen_command() {
   esac
 }
 
-# macOS has only shasum.
+# Before version 15, macOS has only shasum.
 # shellcheck disable=SC2034 # The scripts use it.
 if command -v sha256sum >/dev/null; then sha256=sha256sum; else sha256='shasum -a 256'; fi
 

@@ -28,7 +28,10 @@ command=$(chosen_command)
 if [ -n "$INPUT_CLIENT_URL" ]; then
   [ -n "$INPUT_CLIENT_SHA256" ] || fail 'the input "client-url" requires "client-sha256"'
   curl --fail --silent --show-error --location --retry 3 --max-time 300 --output "$scratch/client.tar.gz" --url "$INPUT_CLIENT_URL"
-  printf '%s  %s\n' "$INPUT_CLIENT_SHA256" "$scratch/client.tar.gz" | $sha256 --check --quiet
+  # Not --check, whose options differ between GNU and macOS.
+  digest=$($sha256 <"$scratch/client.tar.gz")
+  [ "${digest%% *}" = "$(printf %s "$INPUT_CLIENT_SHA256" | tr -d '[:space:]' | tr A-F a-f)" ] ||
+    fail "the archive at \"client-url\" has the checksum ${digest%% *}, which differs from \"client-sha256\""
   tar -xzf "$scratch/client.tar.gz" -C "$scratch" --strip-components=1
   PATH=$scratch/bin:$PATH
 elif [ -n "${BUILT_CLIENT-}" ]; then

@@ -40,7 +40,7 @@ class PipelineBuildTest {
                 for program in /usr/bin/*; do
                   case ${program##*/} in
                     apt* | dpkg* | rpm* | *-linux-gnu-* | ar | as | ld | nm | objcopy | objdump | readelf | strings | strip) ;;
-                    tar | uname | sha256sum | stackctl | mvn) ;;
+                    tar | timeout | uname | sha256sum | stackctl | mvn) ;;
                     *) ln -s "$program" bin/ ;;
                   esac
                 done

@@ -11,9 +11,13 @@ import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.framework.NamedContexts.NamedContext;
 import io.stackctl.cluster.BackupRepository;
 import io.stackctl.report.ServiceState;
+import io.stackctl.wire.retry.Deadline;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 
 /** Looks up the names of existing objects for completion. */
 public final class ClusterNames {
@@ -45,7 +49,13 @@ public final class ClusterNames {
             "CONFIG",
             client -> secretOrConfigNames(client, ContentKind.CONFIG));
 
+    /** For all lookups together, because the user's shell is blocked meanwhile. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
+
+    private static final Duration STOP_TIMEOUT = Duration.ofMillis(500);
+
     private final CommandContext context;
+    private final Deadline deadline = Deadline.after(TIMEOUT);
 
     private interface NameQuery {
         List<String> query(ClusterClient client) throws ClusterException, InterruptedException;
@@ -64,9 +74,31 @@ public final class ClusterNames {
 
     /**
      * Returns the sorted names of the objects that a parameter label, such as {@code STACK}, refers to. The list is
-     * empty if the label is unknown or the cluster does not respond.
+     * empty if the label is unknown or the cluster does not respond in time.
      */
     public List<String> lookUp(String label) {
+        if (deadline.hasExpired()) {
+            return List.of();
+        }
+        var names = new FutureTask<>(() -> sortedNames(label));
+        var thread = Thread.ofPlatform().daemon().name("completion").start(names);
+        try {
+            if (thread.join(deadline.remaining())) {
+                return names.get();
+            }
+            // The interruption stops ssh, which would otherwise outlive this process.
+            thread.interrupt();
+            var _ = thread.join(STOP_TIMEOUT);
+        } catch (InterruptedException _) {
+            thread.interrupt();
+            Thread.currentThread().interrupt();
+        } catch (ExecutionException bug) {
+            throw new IllegalStateException("cannot look up the names for " + label, bug.getCause());
+        }
+        return List.of();
+    }
+
+    private List<String> sortedNames(String label) {
         try {
             return query(label).stream().distinct().sorted().toList();
         } catch (CommandException | ClusterException unavailable) {

@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
         footerHeading = "%nExamples:%n",
         footer = {
             "  stackctl completion fish | source",
-            "  source <(stackctl completion bash)",
+            "  eval \"$(stackctl completion bash)\"",
             "",
             "Add the example for your shell to ~/.config/fish/config.fish or ~/.bashrc. "
                     + "For zsh, source the script after compinit. The packages install completion for all three "

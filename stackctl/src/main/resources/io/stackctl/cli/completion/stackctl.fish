@@ -5,8 +5,8 @@ function __stackctl_complete
     set -l typed (commandline -ct | string replace -r '^["\']' '')
     set -l before (string match -r -- '^--[^=]*=' "$typed")
     set -l value (string replace -r -- '^--[^=]*=' '' "$typed")
-    # Who waits with a finger on a key waits three seconds, and is asked for no password.
-    for line in (env SSH_ASKPASS=false SSH_ASKPASS_REQUIRE=force timeout 3 $words[1] __complete -- $words[2..-1] "$typed" 2>/dev/null </dev/null)
+    # The CLI limits its own wait for the cluster. ssh must not ask for a password.
+    for line in (env SSH_ASKPASS=false SSH_ASKPASS_REQUIRE=force $words[1] __complete -- $words[2..-1] "$typed" 2>/dev/null </dev/null)
         switch $line
             case ':files*'
                 string replace -r -- '^' "$before" (__fish_complete_path "$value")

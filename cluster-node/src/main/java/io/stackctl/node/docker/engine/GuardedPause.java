@@ -85,6 +85,7 @@ final class GuardedPause implements ContainerRuntime.Pause {
                     Long.toString(limit.plus(GRACE).toSeconds()),
                     System.getProperty("java.home") + "/bin/java",
                     "-Xmx64m",
+                    "-XX:+IgnoreUnrecognizedVMOptions",
                     "-XX:+UseSerialGC",
                     "--enable-native-access=ALL-UNNAMED",
                     "-cp",

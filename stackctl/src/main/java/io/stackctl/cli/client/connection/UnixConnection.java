@@ -91,7 +91,8 @@ public final class UnixConnection {
                 ReaderFormat.announcer());
     }
 
-    static void silenceLoggers() {
+    /** Keeps the logs of gRPC and Netty out of this process's output. */
+    public static void silenceLoggers() {
         // Otherwise Netty first searches every jar for other logging frameworks.
         InternalLoggerFactory.setDefaultFactory(JdkLoggerFactory.INSTANCE);
         Loggers.SILENCED.forEach(logger -> logger.setLevel(Level.OFF));

@@ -11,6 +11,7 @@ import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerDomainSocketChannel;
+import io.stackctl.cli.client.connection.UnixConnection;
 import io.stackctl.wire.ReaderFormat;
 import io.stackctl.wire.proto.ControlGrpc;
 import io.stackctl.wire.proto.DaemonGrpc;
@@ -45,6 +46,8 @@ final class TrainingDaemon implements AutoCloseable {
     private final Server server;
 
     TrainingDaemon(Path socket) throws IOException {
+        // gRPC logs a stack trace if a command exits before its response is written.
+        UnixConnection.silenceLoggers();
         server = NettyServerBuilder.forAddress(UnixDomainSocketAddress.of(socket))
                 .channelType(NioServerDomainSocketChannel.class)
                 .bossEventLoopGroup(threads)

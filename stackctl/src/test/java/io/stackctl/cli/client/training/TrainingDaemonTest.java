@@ -8,6 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import org.junit.jupiter.api.Test;
 
 final class TrainingDaemonTest {
@@ -35,6 +37,16 @@ final class TrainingDaemonTest {
 
             assertThat(result.code()).as(result.errors()).isZero();
             assertThat(result.output().excerpt()).contains("train_web.1");
+        }
+    }
+
+    @Test
+    void theTrainingHidesTheWarningsOfItsServer() throws Exception {
+        var grpc = Logger.getLogger("io.grpc");
+        grpc.setLevel(Level.INFO);
+        try (var directory = TrainingDirectory.create();
+                var _ = new TrainingDaemon(directory.socket())) {
+            assertThat(grpc.isLoggable(Level.WARNING)).isFalse();
         }
     }
 }
