@@ -61,7 +61,7 @@ remove_daemon() {
   { find_tool && (ensure_daemon && leave_cluster); } || remove_without_daemon
   if running=$(daemon_pid); then stop_daemon "$running"; fi
   unmount_below "$data"
-  rm -rf "$data" /run/stackctl-private/leases
+  rm -rf "$data" /run/stackctl-private/leases /run/stackctl-private/node-*
   rm -f /run/stackctl/stackctl.sock.lock
   [ ! -L /run/stackctl/secrets ] || rm /run/stackctl/secrets
   rmdir /run/stackctl-private/secrets /run/stackctl-private /run/stackctl/secrets /run/stackctl 2>/dev/null || true

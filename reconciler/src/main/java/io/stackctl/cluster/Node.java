@@ -115,6 +115,11 @@ public record Node(
                     : SyncLag.of(sync).message();
             return new NodeStatus(State.READY, message, address, Optional.empty(), sync);
         }
+
+        /** Whether the leader knows that the daemon runs, although its agent has no session. The message says why. */
+        public boolean isAliveWithoutSession() {
+            return state == State.UNKNOWN && !message.isEmpty();
+        }
     }
 
     /**

@@ -24,6 +24,12 @@ record NodeProblems(ClusterState state, Node node, Problems found) {
         if (isDown()) {
             addStatus(ProblemKind.NODE_DOWN, node.status().message(), removal());
         }
+        if (node.status().isAliveWithoutSession()) {
+            addStatus(
+                    ProblemKind.NODE_OUT_OF_SYNC,
+                    node.status().message(),
+                    Remedy.of("check its daemon's log; its containers and volumes are kept"));
+        }
         if (SyncLag.of(node) != SyncLag.NONE) {
             String remedy = node.description().syncError().isEmpty()
                     ? "the node reported no cause; check its daemon's log for nftables, Docker Engine or disk errors"

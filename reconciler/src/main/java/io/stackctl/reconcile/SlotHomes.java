@@ -106,6 +106,10 @@ final class SlotHomes {
     private static Advice waitFor(String directory, Node node) {
         String place = "its data is in the directory " + directory + " on "
                 + node.description().hostname();
+        if (node.status().isAliveWithoutSession()) {
+            return Advice.of(
+                    place + ", which receives no updates: " + node.status().message());
+        }
         if (node.status().state() != Node.State.READY) {
             return Advice.of(place + ", which is down", "bring the node back, or, " + leaveBehind());
         }

@@ -43,7 +43,11 @@ enum Filter {
                         case DRAIN -> "drained";
                     };
                 case DOWN -> "down";
-                case UNKNOWN -> "status unknown: no contact with the node yet";
+                case UNKNOWN ->
+                    "status unknown: "
+                            + (node.status().isAliveWithoutSession()
+                                    ? node.status().message()
+                                    : "no contact with the node yet");
                 case DISCONNECTED -> "disconnected";
             };
         }

@@ -43,8 +43,12 @@ public final class VolumeReasons {
             Advice copy = writableCopyReason(rejection);
             return new Advice("node " + name + " " + copy.problem(), copy.remedy());
         }
-        var remedies = VolumeRemedies.of(state, volume, id);
         var found = state.nodes().get(id);
+        if (found.isPresent() && found.get().status().isAliveWithoutSession()) {
+            return Advice.of(prefix + ", which receives no updates: "
+                    + found.get().status().message());
+        }
+        var remedies = VolumeRemedies.of(state, volume, id);
         StandbyState standby =
                 state.volumes().get(volume).flatMap(LocalVolume::standby).orElse(StandbyState.EMPTY);
         if (standby.copy().isPresent()) {

@@ -173,6 +173,25 @@ class PlainStackDataTest {
         assertThat(nodeAfterDrain()).contains(new NodeId("node-b"));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {DATA, "/srv/db"})
+    void noAdviceGivesUpTheDataOfANodeThatIsAliveWithoutASession(String storage) {
+        run(storage.equals(DATA) ? db(1) : bound(db(1)), storage, true);
+        Node home = deploys.state().nodes().get(HOME).orElseThrow();
+        var overloaded = new Node.NodeStatus(Node.State.UNKNOWN, "it is overloaded", "10.0.0.1");
+        deploys.change(new Change.PutNode(home.with(overloaded, now)));
+
+        Task old = newest();
+        deploys.change(new Change.PutTask(old.reporting(Status.of(Phase.FAILED, now, "failed")
+                .withWrittenStorage(old.status().writtenStorage()))));
+        tick();
+        now = now.plus(Duration.ofMinutes(1));
+        tick();
+
+        assertThat(newest().node()).isEmpty();
+        assertThat(newest().volumeWait().orElseThrow()).endsWith("node-a, which receives no updates: it is overloaded");
+    }
+
     @Test
     void aReplicaWaitsForTheNodeOfItsHostDirectory() {
         run(bound(db(1)), "/srv/db", true);

@@ -293,7 +293,7 @@ public final class Agent implements AutoCloseable {
                     settings.incarnation(),
                     settings.address(),
                     description(),
-                    applied.compareTo(savedRevision) > 0 ? applied : savedRevision,
+                    Math.max(disk.precedence(), Math.max(applied.value(), savedRevision.value())),
                     resumable,
                     hostShutdown);
             current = Optional.of(session);

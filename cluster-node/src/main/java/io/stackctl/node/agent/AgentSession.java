@@ -143,7 +143,7 @@ final class AgentSession {
             int incarnation,
             String address,
             Node.Description node,
-            Revision revision,
+            long precedence,
             Optional<ResumableState> previous,
             boolean hostShutdown)
             throws LinkBroken, InterruptedException {
@@ -155,7 +155,7 @@ final class AgentSession {
                         .setNodeId(owner.node().value())
                         .setIncarnation(incarnation)
                         .setDescription(NodeCodec.toMessage(node))
-                        .setRevision(revision.value())
+                        .setRevision(precedence)
                         .setSentAt(TimeUnit.SECONDS.toNanos(helloSentAt.getEpochSecond()) + helloSentAt.getNano())
                         .setAddress(address)
                         .setTakesPieces(true)

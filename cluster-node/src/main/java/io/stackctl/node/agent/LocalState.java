@@ -131,6 +131,11 @@ public final class LocalState {
         return DesiredNodeStateCodec.fromMessage(saved.getAssignments(), node, before);
     }
 
+    /** The lowest precedence that the node accepts. */
+    long precedence() {
+        return precedence.get();
+    }
+
     /**
      * Records the precedence of a desired state and returns true, unless it is lower than one already accepted. 0 means
      * that the manager does not send a precedence, and is always accepted. Takes no lock, because a write holds it.

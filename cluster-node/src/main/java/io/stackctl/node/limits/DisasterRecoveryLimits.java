@@ -34,6 +34,12 @@ public final class DisasterRecoveryLimits {
     public static final long RESTORE_REVISION_BUMP = 1_000_000_000L;
 
     /**
+     * How far the only manager advances the revision after its log has lost changes. It exceeds the entries between two
+     * snapshots, and is small enough that the restore of an earlier backup still takes precedence.
+     */
+    public static final long LOST_CHANGES_REVISION_BUMP = 1_000_000;
+
+    /**
      * How long a removed manager stays blocked: effectively forever, but finite so that the order of removals is
      * preserved.
      */

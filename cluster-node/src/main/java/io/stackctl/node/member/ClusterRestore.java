@@ -109,7 +109,7 @@ public final class ClusterRestore {
                 cluster = cluster.onNewHost(
                         former, new NodeId(new RandomIds().next()), recovery.get()::keepsNode, Instant.now());
             }
-            cluster = cluster.with(List.of(new Change.PutSettings(settings(cluster.state(), options))));
+            cluster = cluster.with(List.of(new Change.PutSettings(settings(cluster.state(), requestedTime(options)))));
             var self = cluster.self();
             var identity = new NodeIdentity(label.cluster(), self.id(), self.incarnation(), listenAddress, address);
             var warnings = new ArrayList<>(cluster.standbyWarnings());
@@ -128,8 +128,14 @@ public final class ClusterRestore {
         }
     }
 
+    private static Optional<Instant> requestedTime(RestoreOptionsMessage options) throws DecodeException {
+        return options.getRepository().hasAt()
+                ? Optional.of(BackupCodec.time(options.getRepository().getAt()))
+                : Optional.empty();
+    }
+
     /** Begins a new line of backups, and turns volume failover off. This daemon is the only manager, so the format may rise. */
-    private static ClusterSettings settings(ClusterState state, RestoreOptionsMessage options) throws DecodeException {
+    static ClusterSettings settings(ClusterState state, Optional<Instant> requestedTime) {
         var now = Instant.now();
         ClusterSettings saved = state.settings();
         // The last backups are inherited even if this host's clock is behind the one that dated them.
@@ -137,9 +143,8 @@ public final class ClusterRestore {
                 .values()
                 .flatMap(status -> status.lastSuccess().stream())
                 .reduce(now, BinaryOperator.maxBy(Comparator.naturalOrder()));
-        if (options.getRepository().hasAt()) {
-            until = Collections.min(
-                    List.of(until, BackupCodec.time(options.getRepository().getAt())));
+        if (requestedTime.isPresent()) {
+            until = Collections.min(List.of(until, requestedTime.get()));
         }
         return saved.withFormat(LogFormat.written(saved))
                 .withBackupLines(saved.backupLines().forked(now, until))

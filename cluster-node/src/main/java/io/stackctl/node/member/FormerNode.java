@@ -84,6 +84,7 @@ record FormerNode(
             var leftovers = cleanup.forceRemove();
             new Tunnels(node.node(), node.dataPath()).removeAll();
             new Firewall(node.node()).remove();
+            new KernelOwner(config).clear();
             return leftovers;
         } catch (IOException failure) {
             return List.of("the nftables table (" + failure.getMessage() + ")");

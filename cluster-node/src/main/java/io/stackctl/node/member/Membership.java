@@ -57,6 +57,7 @@ import io.stackctl.node.metrics.NodeMetricsSnapshot;
 import io.stackctl.node.store.DataKeys;
 import io.stackctl.node.store.FatalExit;
 import io.stackctl.node.store.LogFormat;
+import io.stackctl.node.store.Peer;
 import io.stackctl.node.store.StoreException;
 import io.stackctl.node.trust.CertificateFiles;
 import io.stackctl.node.trust.NodeCertificate;
@@ -292,6 +293,10 @@ public final class Membership implements AutoCloseable {
             var next = savedCredentials.isPresent()
                     ? ManagerLogDirectory.prepare(config, identity, keys, savedCredentials.get())
                     : identity;
+            if (savedCredentials.isPresent() && hasManagerRole(savedCredentials) && standby.isEmpty()) {
+                LostChanges.recover(config.dataDirectory(), keys, new Peer(next.node(), next.incarnation()), fatal);
+            }
+            new KernelOwner(config).takeOver(next.node());
             return new Membership(
                     config,
                     engines,

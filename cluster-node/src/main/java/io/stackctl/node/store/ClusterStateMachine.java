@@ -201,8 +201,7 @@ final class ClusterStateMachine implements StateMachine {
             var loaded = snapshots.read(Path.of(reader.getPath(), SnapshotFile.NAME));
             if (!matchesMetadata(loaded, reader.load())) {
                 throw new StoreException("the Raft metadata file of the snapshot in " + reader.getPath()
-                        + " is damaged. Restore the data directory from a copy, or empty it and rejoin the cluster."
-                        + " If this is the only manager, empty it and run `stackctl cluster restore` with a backup");
+                        + " is damaged. " + StoreException.REPLACE_DATA);
             }
             state = loaded.state();
             raft.snapshotLoaded(state);

@@ -5,16 +5,18 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.node.store.transport.PeerChannels;
 import io.stackctl.node.store.transport.RaftLimits;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BinaryOperator;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /*
  * A leader change in a large cluster makes every node reconnect, so an unnecessary election costs more than a late one.
  * This runs on its own thread because jraft takes its node's lock to change the timeout.
  */
-/** Adapts the election timeout to the number of nodes, and keeps the managers of a large cluster connected. */
+/** Adapts the election timeout to the number of nodes and to {@link ElectionBackoff}, and keeps the managers of a large cluster connected. */
 final class LargeClusterTuning implements Runnable {
     private static final Duration INTERVAL = Duration.ofSeconds(1);
 
@@ -35,8 +37,11 @@ final class LargeClusterTuning implements Runnable {
     private final Quorum quorum;
     private final PeerChannels channels;
     private final Supplier<ClusterState> state;
+    private final LongSupplier term;
 
-    LargeClusterTuning(Node node, Quorum quorum, PeerChannels channels, Supplier<ClusterState> state) {
+    LargeClusterTuning(
+            Node node, Quorum quorum, PeerChannels channels, Supplier<ClusterState> state, LongSupplier term) {
+        this.term = term;
         this.node = node;
         this.quorum = quorum;
         this.channels = channels;
@@ -46,10 +51,16 @@ final class LargeClusterTuning implements Runnable {
     @Override
     public void run() {
         var current = RaftLimits.ELECTION_TIMEOUT;
+        var backoff = new ElectionBackoff(term.getAsLong(), System.nanoTime());
         try {
             while (true) {
-                var desired = electionTimeout(state.get());
+                int factor = backoff.observe(term.getAsLong(), System.nanoTime());
+                var desired = electionTimeout(state.get(), factor);
                 if (!desired.equals(current)) {
+                    // jraft keeps a candidate's initial timeout, and only this random delay gives the votes more time.
+                    Duration delay =
+                            Collections.min(List.of(desired, RaftLimits.ELECTION_TIMEOUT.multipliedBy(factor)));
+                    node.getRaftOptions().setMaxElectionDelayMs((int) delay.toMillis());
                     node.resetElectionTimeoutMs((int) desired.toMillis());
                     current = desired;
                 }
@@ -63,11 +74,12 @@ final class LargeClusterTuning implements Runnable {
         }
     }
 
-    static Duration electionTimeout(ClusterState state) {
-        long factor = 1
+    static Duration electionTimeout(ClusterState state, int backoffFactor) {
+        long sizeFactor = 1
                 + NODE_THRESHOLDS.stream()
                         .filter(nodes -> state.nodes().size() >= nodes)
                         .count();
+        long factor = Math.max(sizeFactor, backoffFactor);
         if (factor == 1) {
             return RaftLimits.ELECTION_TIMEOUT;
         }

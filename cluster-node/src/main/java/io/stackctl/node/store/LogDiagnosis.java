@@ -20,8 +20,8 @@ final class LogDiagnosis {
             return space.explain("cannot start Raft");
         } catch (RocksDBException failed) {
             return new StoreException(
-                    "cannot open the Raft log in " + directory.logDirectory() + ": " + failed.getMessage()
-                            + ". Restore the data directory from a copy, or empty it and rejoin the cluster",
+                    "cannot open the Raft log in " + directory.logDirectory() + ": " + failed.getMessage() + ". "
+                            + StoreException.REPLACE_DATA,
                     failed);
         }
     }

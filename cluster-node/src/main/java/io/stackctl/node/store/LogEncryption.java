@@ -120,7 +120,7 @@ final class LogEncryption implements LogEntryCodecFactory {
         if (entry.isEmpty()
                 || entry.get().getId().getIndex() != index
                 || entry.get().getId().getTerm() != term) {
-            throw new StoreException("Raft log entry " + index + " is damaged: restore the data directory from a copy");
+            throw new StoreException("Raft log entry " + index + " is damaged. " + StoreException.REPLACE_DATA);
         }
         return entry.get();
     }

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  *   log/        RocksDB
  *   log-acknowledged   see AcknowledgedLength
  *   log-reset   see LogResetMarker
+ *   log-shortened   see ShortenedLog
  *   torn-log    see TornLogTail
  *   meta/       term and vote
  *   snapshot/
@@ -100,7 +101,7 @@ final class RaftDirectory implements AutoCloseable {
                 wasResettingLog() ? List.of(vote) : List.of(logDirectory().resolve("CURRENT"), vote)) {
             if (!Files.exists(needed)) {
                 throw new StoreException("the data directory " + directory + " is incomplete: " + needed
-                        + " is missing. Restore the directory, or empty it and rejoin the cluster");
+                        + " is missing. If you cannot bring it back, the data is lost. " + StoreException.REPLACE_DATA);
             }
         }
     }

@@ -12,6 +12,7 @@ import com.alipay.sofa.jraft.option.NodeOptions;
 import com.alipay.sofa.jraft.rpc.RaftServerService;
 import io.grpc.BindableService;
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Transaction;
 import io.stackctl.node.limits.SnapshotLimits;
 import io.stackctl.node.store.transport.PeerChannels;
@@ -191,7 +192,7 @@ public final class RaftStore implements Store {
             var voters = new Voters(node, directory, storage.voters());
             tuning = Thread.ofVirtual()
                     .name("raft-tuning")
-                    .start(new LargeClusterTuning(node, voters, settings.channels, created::state));
+                    .start(new LargeClusterTuning(node, voters, settings.channels, created::state, storage::term));
         } catch (StoreException failed) {
             running = null;
             shutDown(node);
@@ -207,9 +208,9 @@ public final class RaftStore implements Store {
         var voters = ((NodeImpl) node).getCurrentConf();
         var self = node.getNodeId().getPeerId();
         if (directory.wasOpened() && !voters.contains(self)) {
-            throw new StoreException(
-                    "the data in " + directory + " lists the managers " + voters + " but not this manager, " + self
-                            + ": the data is damaged, or this node was removed as a manager");
+            throw new StoreException("the data in " + directory + " lists the managers " + voters
+                    + " but not this manager, " + self
+                    + ": the data is damaged, or this node was removed as a manager. " + StoreException.REPLACE_DATA);
         }
     }
 
@@ -293,6 +294,16 @@ public final class RaftStore implements Store {
         task.setExpectedTerm(term);
         current.node.apply(task);
         return proposal.await(StoreLimits.PROPOSAL_CHECK_INTERVAL, () -> current.stateMachine.leaderTerm() == term);
+    }
+
+    @Override
+    public Optional<NodeId> node() {
+        return Optional.of(settings.self.node());
+    }
+
+    /** The index of the last entry in the log; 0 if the store is not open. */
+    long lastIndex() {
+        return initialized().map(current -> current.storage.lastIndex()).orElse(0L);
     }
 
     /** Returns the voters and leader; empty before the log is open and after the store is closed. */

@@ -31,7 +31,7 @@ public final class RestoredLog {
         var data = RaftDirectory.open(directory, self, DataKeys.load(directory));
         try {
             writeVote(data, directory);
-            writeSnapshot(data, self, state);
+            writeSnapshot(data, self, state, INDEX, TERM);
             DurableFiles.syncDirectory(directory);
         } catch (IOException failed) {
             throw new StoreException(
@@ -51,7 +51,9 @@ public final class RestoredLog {
         }
     }
 
-    private static void writeSnapshot(RaftDirectory data, Peer self, ClusterState state) throws IOException {
+    /** Atomically replaces the latest snapshot by one in which {@code self} is the only voter. */
+    static void writeSnapshot(RaftDirectory data, Peer self, ClusterState state, long index, long term)
+            throws IOException {
         DurableFiles.createPrivateDirectory(data.snapshotDirectory());
         var storage = new LocalSnapshotStorage(data.snapshotDirectory().toString(), "", new RaftOptions());
         if (!storage.init(null)) {
@@ -64,10 +66,10 @@ public final class RestoredLog {
             }
             var file = Path.of(writer.getPath(), SnapshotFile.NAME);
             var headerCodec = new SnapshotHeader(data.keys(), SnapshotFile.NAME);
-            new SnapshotFile(headerCodec).write(file, new SnapshotFile.Snapshot(state, INDEX));
+            new SnapshotFile(headerCodec).write(file, new SnapshotFile.Snapshot(state, index));
             var meta = RaftOutter.SnapshotMeta.newBuilder()
-                    .setLastIncludedIndex(INDEX)
-                    .setLastIncludedTerm(TERM)
+                    .setLastIncludedIndex(index)
+                    .setLastIncludedTerm(term)
                     .addPeers(self.id().toString())
                     .build();
             if (!writer.addFile(SnapshotFile.NAME) || !writer.saveMeta(meta)) {
@@ -75,7 +77,7 @@ public final class RestoredLog {
             }
             writer.close();
             DurableFiles.syncDirectory(data.snapshotDirectory());
-            if (Files.notExists(data.snapshotDirectory().resolve("snapshot_" + INDEX))) {
+            if (Files.notExists(data.snapshotDirectory().resolve("snapshot_" + index))) {
                 throw new IOException("Raft did not save the snapshot");
             }
         } finally {

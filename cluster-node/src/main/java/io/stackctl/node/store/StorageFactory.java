@@ -31,6 +31,7 @@ final class StorageFactory implements JRaftServiceFactory {
     private final Runnable beforeWrite;
     private final VoterHistory voters = new VoterHistory();
     private @Nullable CheckedLogStorage log;
+    private @Nullable VoteFile votes;
 
     StorageFactory(DataCiphers keys, FatalErrors fatalErrors, DiskSpace space, Runnable beforeWrite) {
         this.beforeWrite = beforeWrite;
@@ -120,7 +121,13 @@ final class StorageFactory implements JRaftServiceFactory {
 
     @Override
     public RaftMetaStorage createRaftMetaStorage(String uri, RaftOptions options) {
-        return new VoteFile(Path.of(uri), fatalErrors, space);
+        votes = new VoteFile(Path.of(uri), fatalErrors, space);
+        return votes;
+    }
+
+    /** Returns the current Raft term. */
+    long term() {
+        return votes == null ? 0 : votes.getTerm();
     }
 
     @Override

@@ -1,7 +1,9 @@
 package io.stackctl.node.store;
 
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Transaction;
+import java.util.Optional;
 
 /**
  * The log of transactions and the resulting state. Everything in the state is durable on a quorum of managers.
@@ -36,6 +38,11 @@ public interface Store extends AutoCloseable {
 
     /** Returns the state after the last transaction applied here, even after the store is closed. A volatile read. */
     ClusterState state();
+
+    /** The node that this store runs on; empty if it belongs to none. */
+    default Optional<NodeId> node() {
+        return Optional.empty();
+    }
 
     /**
      * Appends a transaction to the log and waits until it is applied here or its outcome is unknown.

@@ -11,4 +11,10 @@ public final class StoreException extends Exception {
     public StoreException(String message, Throwable cause) {
         super(message, cause);
     }
+
+    /** What to do about Raft data that cannot be repaired. Nodes would refuse an older copy of the only manager's data. */
+    static final String REPLACE_DATA =
+            "Keep a copy of the daemon's data directory, and empty it. If the other managers have a quorum, run"
+                    + " `stackctl node demote` and `stackctl node rm --force` for this node there, and join it again. If they have none, run"
+                    + " `stackctl cluster recover` on one of them first. If this is the only manager, run `stackctl cluster restore` with a backup";
 }

@@ -103,6 +103,7 @@ final class TornLogTail {
                 + " without these bytes, run `truncate -s " + intact + " '" + log.toAbsolutePath()
                 + "'` and start the daemon. If the cluster has other managers, first make sure that all of them are"
                 + " running: this manager then gets the changes back from them. If this is the only manager, the"
-                + " changes are lost: repeat your latest deploys, or restore a backup of the cluster instead");
+                + " changes are lost, and services return to their earlier versions until you repeat your latest"
+                + " deploys. Volumes are kept; see docs/reference/operations.md#after-a-power-cut");
     }
 }

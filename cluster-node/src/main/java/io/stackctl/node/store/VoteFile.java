@@ -46,8 +46,8 @@ final class VoteFile implements RaftMetaStorage {
     private boolean read(byte[] content) {
         var line = LINE.matcher(new String(content, StandardCharsets.US_ASCII));
         if (!line.matches() || !line.group(3).equals(checksum(line.group(1), line.group(2)))) {
-            fatalErrors.report(new StoreException("the Raft vote file " + file
-                    + " is damaged: restore the data directory from a copy, or empty it and rejoin the cluster"));
+            fatalErrors.report(
+                    new StoreException("the Raft vote file " + file + " is damaged. " + StoreException.REPLACE_DATA));
             return false;
         }
         term = Long.parseLong(line.group(1));

@@ -23,7 +23,7 @@ class LargeClusterTuningTest {
     @ParameterizedTest
     @CsvSource({"1, 600", "99, 600", "100, 1200", "200, 1800", "499, 1800", "500, 2400", "2000, 4800", "2500, 4800"})
     void theElectionTimeoutGrowsWithTheCluster(int nodes, int millis) {
-        assertThat(LargeClusterTuning.electionTimeout(cluster(nodes))).isEqualTo(Duration.ofMillis(millis));
+        assertThat(LargeClusterTuning.electionTimeout(cluster(nodes), 1)).isEqualTo(Duration.ofMillis(millis));
     }
 
     @Test
@@ -32,6 +32,7 @@ class LargeClusterTuningTest {
         var state =
                 cluster(2_000).with(new Change.PutSpec(new SpecKey(new ServiceId("db"), SpecVersion.FIRST), leased));
 
-        assertThat(LargeClusterTuning.electionTimeout(state)).isEqualTo(Duration.ofMillis(1_250));
+        assertThat(LargeClusterTuning.electionTimeout(state, 1)).isEqualTo(Duration.ofMillis(1_250));
+        assertThat(LargeClusterTuning.electionTimeout(state, 4)).isEqualTo(Duration.ofMillis(1_250));
     }
 }

@@ -3,6 +3,10 @@ package io.stackctl.node.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.Revision;
+import io.stackctl.node.store.transport.PeerChannels;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,6 +36,47 @@ class LostLogRecordsTest {
 
             group.write(1);
             assertThat(Writes.last(group.awaitAgreement())).isBetween(20L, 33L);
+        }
+    }
+
+    @Test
+    void aSoleManagerContinuesFromTheSuccessorOfItsIntactState() throws Exception {
+        var self = new Peer(new NodeId("only"), 1);
+        lead(self, 20);
+        Path log = WriteAheadLog.newest(directory.resolve("log")).orElseThrow();
+        long intact = Files.size(log);
+        byte[] written = Files.readAllBytes(log);
+        assertThat(continueAlone(self)).as("a complete log").isFalse();
+        Files.write(log, Arrays.copyOf(written, (int) intact / 2));
+
+        assertThat(continueAlone(self)).isTrue();
+
+        var continued = lead(self, 1);
+        assertThat(continued.revision().value()).isBetween(1_002L, 1_019L);
+        assertThat(continueAlone(self)).as("a second start").isFalse();
+        assertThat(lead(self, 1).revision()).isEqualTo(continued.revision().next());
+    }
+
+    private boolean continueAlone(Peer self) throws StoreException {
+        return ShortenedLog.continueAlone(
+                directory,
+                DataKeys.load(directory),
+                self,
+                new Recorder(),
+                state -> state.restoredAs(new Revision(state.revision().value() + 1_000), state.at()));
+    }
+
+    private ClusterState lead(Peer self, int writes) throws Exception {
+        var recorder = new Recorder();
+        try (var store =
+                RaftStore.forNewCluster(directory, DataKeys.load(directory), self, PeerChannels.NONE, recorder)) {
+            store.start(recorder);
+            long term = recorder.awaitTerm();
+            for (int i = 0; i < writes; i++) {
+                assertThat(store.propose(Writes.next(store.state()), term)).isInstanceOf(ProposalOutcome.Applied.class);
+            }
+            assertThat(recorder.fatal).isEmpty();
+            return store.state();
         }
     }
 

@@ -113,7 +113,7 @@ class SnapshotTermTest {
         var refused = new Recorder();
         try (RaftStore store = store(manager, refused)) {
             assertThatThrownBy(() -> store.start(refused))
-                    .hasMessageContainingAll("metadata file", "is damaged", "Restore the data directory");
+                    .hasMessageContainingAll("metadata file", "is damaged", "stackctl cluster restore");
         }
 
         editMetadata(manager, flipBit);

@@ -30,6 +30,9 @@ public final class OutOfSyncNodes {
         for (var node : nodes) {
             if (SyncLag.of(node) != SyncLag.NONE) {
                 warnings.add("WARNING: node " + Cells.oneLine(node.description().hostname()) + " is " + explain(node));
+            } else if (node.status().isAliveWithoutSession()) {
+                warnings.add("WARNING: node " + Cells.oneLine(node.description().hostname()) + " receives no updates: "
+                        + Cells.oneLine(node.status().message()));
             }
         }
         return warnings;

@@ -85,7 +85,7 @@ final class Leadership {
         this.reconciler = reconciler;
         this.ids = ids;
         this.writeTimes = writeTimes;
-        this.liveness = new NodeLiveness(clock.now());
+        this.liveness = new NodeLiveness(clock.now(), store.node());
         this.lag = new NodeLag(liveness::applied);
     }
 
@@ -274,6 +274,10 @@ final class Leadership {
                 iteration.add(
                         "node joined", NodeReports.hostShutdown(iteration.draft(), node, hostShutdown, clock.now()));
             }
+            case Message.LeaderRefused(var node) ->
+                iteration.add(
+                        "node " + node + " refuses this leader",
+                        liveness.refusedLeader(iteration.draft(), node, clock.now()));
             case Message.HostShutdownAnnounced(var node) ->
                 iteration.add(
                         "node " + node + " is shutting down",

@@ -42,6 +42,12 @@ public sealed interface Message {
 
     record HostShutdownAnnounced(NodeId node) implements OfNode {}
 
+    /** A node has asked for a session, but has applied a newer state than this leader has. */
+    record LeaderRefused(NodeId node) implements OfNode {
+        /** The section of the manual that tells the operator what to do. */
+        public static final String HELP = "docs/reference/operations.md#start-a-manager-from-an-old-disk-image";
+    }
+
     record DescriptionReported(NodeId node, Node.Description description) implements OfNode {}
 
     /** The results of a node's checks of its host. */

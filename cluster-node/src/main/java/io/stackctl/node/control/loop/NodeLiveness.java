@@ -27,7 +27,18 @@ import java.util.TreeMap;
  * starts empty, and gives every node the full timeout before marking it down.
  */
 final class NodeLiveness {
+    /** How long a node that refused this leader counts as alive. It calls again every few seconds. */
+    private static final Duration REFUSAL_GRACE = Duration.ofSeconds(30);
+
     private final Instant termStart;
+    private final Optional<NodeId> self;
+
+    /** When each node last refused this leader. */
+    private final Map<NodeId, Instant> lastRefusal = new HashMap<>();
+
+    /** When the leader's own agent last returned after it had lost its session. */
+    private Optional<Instant> overloadEndedAt = Optional.empty();
+
     private final Map<NodeId, LivenessRecord> records = new HashMap<>();
 
     /** When a probe last reached the daemon of each node. */
@@ -74,13 +85,19 @@ final class NodeLiveness {
         }
     }
 
-    NodeLiveness(Instant termStart) {
+    /** {@code self} is the node of this leader. */
+    NodeLiveness(Instant termStart, Optional<NodeId> self) {
+        this.self = self;
         this.termStart = termStart;
         this.latestFirstConnectionAt = termStart;
     }
 
     void sessionStarted(NodeId node, long session, Instant now) {
         hosts.forget(node);
+        lastRefusal.remove(node);
+        if (isSelf(node) && hasLostSession(node)) {
+            overloadEndedAt = Optional.of(now);
+        }
         var existing = records.get(node);
         if (existing == null || existing.session == 0) {
             latestFirstConnectionAt = now;
@@ -105,6 +122,22 @@ final class NodeLiveness {
                 node,
                 new LivenessRecord(session, false, time, Optional.empty(), lastContact, lastContact, liveness.applied));
         return time.filter(Duration::isPositive).map(lastContact::plus);
+    }
+
+    /** Returns the change that shows why the node has no session. The node is not down, so its tasks are not replaced. */
+    List<Change> refusedLeader(ClusterState state, NodeId id, Instant now) {
+        Node node = state.nodes().get(id).orElse(null);
+        if (node == null || applied(id).isPresent()) {
+            return List.of();
+        }
+        lastRefusal.put(id, now);
+        Node next = withState(
+                node,
+                Node.State.UNKNOWN,
+                "it refuses the leader, whose state is older than the state that the node has applied; see "
+                        + Message.LeaderRefused.HELP,
+                now);
+        return next.status().equals(node.status()) ? List.of() : List.of(new Change.PutNode(next));
     }
 
     private static Duration clampDowntime(Duration requested) {
@@ -173,9 +206,16 @@ final class NodeLiveness {
                 changes.add(new Change.PutNode(withState(node, Node.State.READY, "", now)));
             } else if (anyDue
                     && !connected
-                    && node.status().state() != Node.State.DOWN
+                    && canTimeOut(node)
                     && !now.isBefore(markDownAt(state, node, allConnected))) {
-                changes.add(new Change.PutNode(withWaitForDaemon(state, markDown(node, now), now)));
+                changes.add(new Change.PutNode(
+                        isRunningLeader(node)
+                                ? withState(
+                                        node,
+                                        Node.State.UNKNOWN,
+                                        "it is the leader, but its agent has no session; the host may be overloaded",
+                                        now)
+                                : withWaitForDaemon(state, markDown(node, now), now)));
             } else if (!connected && node.status().state() == Node.State.DOWN) {
                 Node next = withWaitForDaemon(state, node, now);
                 if (!next.equals(node)) {
@@ -226,10 +266,47 @@ final class NodeLiveness {
         boolean allConnected = haveAllConnected(state);
         return state.nodes()
                 .values()
-                .filter(node -> node.status().state() != Node.State.DOWN)
+                .filter(this::canTimeOut)
                 .filter(node -> !recordOf(node).map(LivenessRecord::connected).orElse(false))
                 .map(node -> markDownAt(state, node, allConnected))
                 .toList();
+    }
+
+    private boolean canTimeOut(Node node) {
+        if (node.status().state() == Node.State.DOWN) {
+            return false;
+        }
+        if (isRunningLeader(node)) {
+            return !node.status().isAliveWithoutSession();
+        }
+        // A leader that cannot keep a session with its own agent is the likely reason why other sessions have ended.
+        return !(self.filter(this::hasLostSession).isPresent() && mayStillRun(node));
+    }
+
+    /** The leader's own host is evidently up, however slow its agent is, unless the agent has said that it goes away. */
+    private boolean isRunningLeader(Node node) {
+        return isSelf(node.id())
+                && !node.hasAnnouncedShutdown()
+                && recordOf(node)
+                        .flatMap(LivenessRecord::expectedDowntime)
+                        .filter(Duration::isZero)
+                        .isEmpty();
+    }
+
+    private boolean isSelf(NodeId node) {
+        return self.equals(Optional.of(node));
+    }
+
+    /** Whether the node's session has ended without an announcement. */
+    private boolean hasLostSession(NodeId node) {
+        var liveness = records.get(node);
+        return liveness != null && liveness.session > 0 && !liveness.connected && liveness.expectedDowntime.isEmpty();
+    }
+
+    /** Whether the node has lost its session, but no probe shows that its daemon or host is gone. */
+    private boolean mayStillRun(Node node) {
+        return hasLostSession(node.id())
+                && recordOf(node).flatMap(LivenessRecord::probe).orElse(ProbeResult.OPENED) == ProbeResult.OPENED;
     }
 
     private Optional<LivenessRecord> recordOf(Node node) {
@@ -243,6 +320,10 @@ final class NodeLiveness {
      * a starting daemon needs several more seconds to connect.
      */
     private Instant markDownAt(ClusterState state, Node node, boolean allConnected) {
+        var refusedAt = lastRefusal.get(node.id());
+        if (refusedAt != null) {
+            return refusedAt.plus(REFUSAL_GRACE);
+        }
         var liveness = recordOf(node);
         boolean hadSession = hadSession(node);
         var lastContact = hadSession ? liveness.orElseThrow().lastContact : later(node.createdAt(), termStart);
@@ -251,8 +332,12 @@ final class NodeLiveness {
             return lastContact;
         }
         var timeout = downTimeout(state, hadSession);
+        var awaitedSince = overloadEndedAt
+                .filter(_ -> mayStillRun(node))
+                .filter(lastContact::isBefore)
+                .orElse(lastContact);
         var silenceDeadline = later(
-                later(lastContact, liveness.map(LivenessRecord::hostUpAt).orElse(lastContact))
+                later(awaitedSince, liveness.map(LivenessRecord::hostUpAt).orElse(lastContact))
                         .plus(timeout),
                 reconnectDeadline(state, node, timeout, allConnected));
         // A shutdown announced to the previous leader still applies.

@@ -129,6 +129,17 @@ public record RestoredState(ClusterState state, Node self, List<Node> removedNod
         return changes;
     }
 
+    /** Returns the state from which the only manager continues after it has lost the changes that followed {@code intact}. */
+    public static ClusterState afterLostChanges(ClusterState intact) {
+        return intact.with(intact.volumes()
+                        .values()
+                        .map(RestoredState::resetVolume)
+                        .toList())
+                .restoredAs(
+                        new Revision(intact.revision().value() + DisasterRecoveryLimits.LOST_CHANGES_REVISION_BUMP),
+                        intact.at());
+    }
+
     /**
      * The disks have changed since the backup. A transfer may have completed, so its target must not be overwritten, and the
      * recorded standby copy has been replaced.

@@ -247,6 +247,7 @@ public final class AgentService extends AgentsGrpc.AgentsImplBase {
                         .withDescription(UpgradeContract.tooOld("the daemon of node " + node))
                         .asException();
             }
+            requireCurrentState(node, hello.getRevision());
             var description = description(hello.getDescription());
             var local = caller instanceof Caller.Local;
             var peer = new AgentSession.ConnectedNode(node, !local, Caller.host(caller), description.maxLogFormat());
@@ -265,6 +266,21 @@ public final class AgentService extends AgentsGrpc.AgentsImplBase {
                 opened.run();
                 endSession();
             });
+        }
+
+        /** A node that would refuse this leader's state gets no session, which would make it look ready. */
+        private void requireCurrentState(NodeId node, long nodePrecedence)
+                throws StatusException, InterruptedException {
+            var state = publisher.state();
+            if (nodePrecedence > state.precedence()) {
+                loop.post(new Message.LeaderRefused(node));
+                throw Status.OUT_OF_RANGE
+                        .withDescription("the manager's state (revision "
+                                + state.revision().value()
+                                + ") is older than the state this node has applied: the cluster was recovered without that manager, or its data"
+                                + " directory is outdated; see " + Message.LeaderRefused.HELP)
+                        .asException();
+            }
         }
 
         /**

@@ -30,9 +30,13 @@ public record NodeConfig(
         Optional<DockerApiAddress> dockerApi,
         boolean safeMode) {
 
-    /** Outside the run directory, which tasks can mount. */
+    /** Outside the run directory, which tasks can mount. Also empty after a reboot. */
+    public Path privateRunDirectory() {
+        return Path.of(runDirectory.toAbsolutePath().normalize() + "-private");
+    }
+
     public Path leaseGuardDirectory() {
-        return Path.of(runDirectory.toAbsolutePath().normalize() + "-private", "leases");
+        return privateRunDirectory().resolve("leases");
     }
 
     /** Where the daemon serves the Docker Engine API. */

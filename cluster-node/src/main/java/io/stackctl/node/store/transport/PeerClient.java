@@ -180,11 +180,16 @@ final class PeerClient implements RpcClient {
 
     /**
      * Extends the timeout of a heartbeat to half of the current election timeout. jraft's replicators compute it from
-     * the election timeout that they started with, which may have grown since.
+     * the election timeout that they started with, which may have grown since. A vote gets the longest timeout of a
+     * backoff, because the backoff begins only once slow managers can finish an election.
      */
     private Duration deadline(Object request, Duration timeout) {
-        var half = Duration.ofMillis(options.getElectionTimeoutMs() / 2);
-        return Call.of(request) == Call.APPEND_ENTRIES && half.compareTo(timeout) > 0 ? half : timeout;
+        Duration least = switch (Call.of(request)) {
+            case APPEND_ENTRIES -> Duration.ofMillis(options.getElectionTimeoutMs() / 2);
+            case REQUEST_VOTE -> RaftLimits.ELECTION_TIMEOUT.multipliedBy(RaftLimits.MAX_ELECTION_BACKOFF);
+            case PING, INSTALL_SNAPSHOT, GET_FILE, TIMEOUT_NOW, READ_INDEX -> timeout;
+        };
+        return least.compareTo(timeout) > 0 ? least : timeout;
     }
 
     private void append(

@@ -12,6 +12,12 @@ public final class RaftLimits {
      */
     public static final Duration ELECTION_TIMEOUT = Duration.ofMillis(Long.getLong("stackctl.election-millis", 600));
 
+    /**
+     * The factor by which the election timeout can grow on slow managers. A leader keeps its heartbeat interval for its whole
+     * term, and that must also suit the normal timeout.
+     */
+    public static final int MAX_ELECTION_BACKOFF = 4;
+
     /** Timeout of a call between managers, after which all pending requests on its stream fail. */
     public static final Duration CALL_TIMEOUT = Duration.ofSeconds(5);
 

@@ -26,7 +26,7 @@ class NodeLivenessTest {
     private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
     private static final NodeId NODE = new NodeId("n1");
 
-    private final NodeLiveness liveness = new NodeLiveness(START);
+    private final NodeLiveness liveness = new NodeLiveness(START, Optional.empty());
     private final ClusterState state = ClusterState.EMPTY.with(List.of(node(Node.State.READY, START.minusSeconds(60))));
 
     private static Change node(Node.State reached, Instant born) {
@@ -57,6 +57,77 @@ class NodeLivenessTest {
         assertThat(liveness.wakeAt(known)).contains(at(seconds));
         assertThat(liveness.changes(known, at(seconds - 0.001))).isEmpty();
         assertThat(liveness.changes(known, at(seconds))).hasSize(1);
+    }
+
+    @Test
+    void aLeaderDoesNotMarkItselfDownForASlowAgent() {
+        var leader = new NodeLiveness(START, Optional.of(NODE));
+        leader.sessionStarted(NODE, 1, at(1));
+        leader.sessionEnded(NODE, 1, Optional.empty(), at(10));
+
+        var slow = state.with(leader.changes(state, at(15)));
+
+        assertThat(status(slow).state()).isEqualTo(Node.State.UNKNOWN);
+        assertThat(status(slow).message()).contains("overloaded");
+        assertThat(leader.wakeAt(slow)).isEmpty();
+        assertThat(leader.changes(slow, at(10_000))).isEmpty();
+        leader.sessionStarted(NODE, 2, at(10_001));
+        assertThat(status(slow.with(leader.changes(slow, at(10_001)))).state()).isEqualTo(Node.State.READY);
+    }
+
+    @Test
+    void anOverloadedLeaderWaitsForANodeThatAcceptsConnections() {
+        var self = new NodeId("leader");
+        var leader = overloadedLeader(self);
+        leader.probed(NODE, ProbeResult.OPENED, at(16));
+        assertThat(leader.changes(state, at(100))).isEmpty();
+
+        leader.sessionStarted(self, 3, at(100));
+
+        assertThat(leader.changes(state, at(104))).isEmpty();
+        assertThat(status(state.with(leader.changes(state, at(105)))).state()).isEqualTo(Node.State.DOWN);
+    }
+
+    @Test
+    void anOverloadedLeaderStillMarksASilentHostDown() {
+        var leader = overloadedLeader(new NodeId("leader"));
+        assertThat(leader.changes(state, at(15))).isEmpty();
+
+        leader.probed(NODE, ProbeResult.SILENCE, at(16));
+
+        assertThat(status(state.with(leader.changes(state, at(16)))).state()).isEqualTo(Node.State.DOWN);
+    }
+
+    /** Returns a leader that has lost the sessions of its own agent and of the other node. */
+    private static NodeLiveness overloadedLeader(NodeId self) {
+        var leader = new NodeLiveness(START, Optional.of(self));
+        leader.sessionStarted(self, 1, at(1));
+        leader.sessionStarted(NODE, 2, at(1));
+        leader.sessionEnded(self, 1, Optional.empty(), at(10));
+        leader.sessionEnded(NODE, 2, Optional.empty(), at(10));
+        return leader;
+    }
+
+    @Test
+    void aLeaderWhoseAgentLeavesIsDown() {
+        var leader = new NodeLiveness(START, Optional.of(NODE));
+        leader.sessionStarted(NODE, 1, at(1));
+        leader.sessionEnded(NODE, 1, Optional.of(Duration.ZERO), at(10));
+
+        assertThat(status(state.with(leader.changes(state, at(10)))).state()).isEqualTo(Node.State.DOWN);
+    }
+
+    @Test
+    void aNodeThatRefusesTheLeaderIsNeitherReadyNorDownWhileItCalls() {
+        var refused = state.with(liveness.refusedLeader(state, NODE, at(1)));
+
+        assertThat(status(refused).state()).isEqualTo(Node.State.UNKNOWN);
+        assertThat(liveness.refusedLeader(refused, NODE, at(20))).isEmpty();
+        assertDownAt(refused, 50);
+    }
+
+    private static Node.NodeStatus status(ClusterState known) {
+        return known.nodes().get(NODE).orElseThrow().status();
     }
 
     @Test
@@ -247,7 +318,7 @@ class NodeLivenessTest {
                 .contains(at(70));
         var reported = state.with(NodeReports.daemonStopped(state, NODE, at(70), at(10)));
 
-        var next = new NodeLiveness(at(12));
+        var next = new NodeLiveness(at(12), Optional.empty());
         assertThat(next.wakeAt(reported)).contains(at(70));
         next.probed(NODE, ProbeResult.REFUSED, at(13));
         assertThat(next.wakeAt(reported)).contains(at(70));
@@ -432,7 +503,7 @@ class NodeLivenessTest {
         liveness.probed(NODE, ProbeResult.REFUSED, at(16));
         ClusterState awaited = down.with(liveness.changes(down, at(16)));
 
-        var next = new NodeLiveness(at(200));
+        var next = new NodeLiveness(at(200), Optional.empty());
         assertThat(next.changes(awaited, at(300))).isEmpty();
         next.probed(NODE, ProbeResult.REFUSED, at(301));
         assertThat(next.changes(awaited, at(301))).isEmpty();

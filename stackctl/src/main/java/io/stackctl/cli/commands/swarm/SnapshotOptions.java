@@ -31,7 +31,7 @@ final class SnapshotOptions {
         if (maxSnapshots.map(count -> count != 0).orElse(false)) {
             throw CommandException.error(
                     "--max-snapshots: only the newest snapshot is kept, because an older one could not be reused; "
-                            + "omit the flag and keep copies of the data directory instead");
+                            + "omit the flag and take backups with `stackctl cluster backup` instead");
         }
         if (interval.map(entries -> entries != INTERVAL).orElse(false)) {
             throw CommandException.error("--snapshot-interval: a snapshot is always taken after " + INTERVAL
