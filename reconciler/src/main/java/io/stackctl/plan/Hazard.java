@@ -25,7 +25,8 @@ public record Hazard(Kind kind, String subject, String harm, List<String> remedi
         SECRET,
         OVERLAP,
         BACKUP,
-        CANARY;
+        CANARY,
+        RERUN;
 
         public String text() {
             return name().toLowerCase(Locale.ROOT);

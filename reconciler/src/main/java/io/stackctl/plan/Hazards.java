@@ -28,6 +28,7 @@ final class Hazards {
         hazards.addAll(splits);
         hazards.addAll(SeparatedServices.hazards(draft, after, splits));
         hazards.addAll(OverlapHazards.of(draft));
+        hazards.addAll(LostRuns.hazardsOfServices(draft));
         hazards.addAll(PlainTextHazards.ofNewNetworks(draft.state(), draft.changes, after));
         hazards.addAll(FirewallHazards.of(draft));
         hazards.addAll(StoppedServices.hazards(draft));

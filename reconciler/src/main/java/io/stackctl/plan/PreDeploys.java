@@ -58,6 +58,11 @@ final class PreDeploys {
                         LeftSchedules.of(draft).stream().map(Service::name).toList()));
     }
 
+    /** The commands of earlier deploys that may still be running while this deploy runs its own. */
+    List<Hazard> hazards() {
+        return servicesWithCommands.isEmpty() ? List.of() : LostRuns.hazardsOfCommands(draft);
+    }
+
     /** Returns all changes of the deploy's transaction. Adds a refusal to the draft for a job that cannot be placed. */
     List<Change> changes(Stack revised) {
         var changes = new ArrayList<Change>();

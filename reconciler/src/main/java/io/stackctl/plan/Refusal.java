@@ -272,7 +272,7 @@ public sealed interface Refusal {
         @Override
         public String message() {
             return ("revision %d of stack \"%s\" is still running its x-pre-deploy commands; wait for them, or cancel the deploy with: stackctl abort"
-                            + " %2$s (for a first deploy: stackctl rm %2$s)")
+                            + " %2$s")
                     .formatted(revision, stack);
         }
     }
@@ -316,12 +316,17 @@ public sealed interface Refusal {
     }
 
     /** There is no earlier settled revision to roll back to. */
-    record NothingToGoBackTo(String stack) implements Refusal {
+    record NothingToGoBackTo(String stack, boolean hasEarlierRevisions) implements Refusal {
         @Override
         public String message() {
-            return ("stack \"%s\" has no earlier converged revision to roll back to; list its revisions with "
-                            + "stackctl history, and choose one with --to")
-                    .formatted(stack);
+            String restore = hasEarlierRevisions
+                    ? ". To restore one that has not converged, find it in stackctl history, and run: stackctl rollback --to REVISION "
+                            + stack
+                    : "";
+            return ("stack \"%s\" has no earlier converged revision to roll back to. Deploy a corrected file, or stop "
+                                    + "its tasks, including a migration that hangs, with: stackctl stop %1$s")
+                            .formatted(stack)
+                    + restore;
         }
     }
 

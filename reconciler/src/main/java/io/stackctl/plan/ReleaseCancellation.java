@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.stream.Stream;
 
 /**
  * Cancels a release while its pre-deploy commands are running. No working service has changed, so the stack returns to the
@@ -30,14 +31,31 @@ public final class ReleaseCancellation {
     private ReleaseCancellation() {}
 
     /**
-     * Plans {@code stackctl abort}, which also stops the running pre-deploy commands. Returns empty if there is no
-     * earlier revision.
+     * Plans {@code stackctl abort}, which also stops the running pre-deploy commands. Without an earlier revision, the
+     * release is left as after a failed command.
      */
-    static Optional<Planned> abort(RevisionPlanner planner, Release release) {
-        return revisionToRestore(release).map(base -> {
-            release.jobs().forEach(job -> planner.remove(job, true));
-            return restore(planner, release, release.stack(), base);
-        });
+    static Planned abort(RevisionPlanner planner, Release release) {
+        release.jobs().forEach(job -> planner.remove(job, true));
+        List<String> lost = LostRuns.ofCanceled(release);
+        Optional<StackRevision> base = revisionToRestore(release);
+        if (base.isPresent()) {
+            lost.forEach(planner::note);
+            return restore(planner, release, release.stack(), base.get());
+        }
+        planner.draft.changes.add(new Change.PutStack(withFailedRevision(release)));
+        long number = release.revision().number();
+        String outcome =
+                ("canceled revision %d of %s, which has no earlier revision to return to; the dependencies that"
+                                + " were started for its x-pre-deploy commands keep running")
+                        .formatted(number, release.stack().name());
+        return planner.plan(
+                number, number, Stream.concat(Stream.of(outcome), lost.stream()).toList());
+    }
+
+    private static Stack withFailedRevision(Release release) {
+        return Revisions.replaceCurrent(
+                release.stack(),
+                release.revision().with(StackRevision.Result.FAILED).withRest(Optional.empty()));
     }
 
     /**
@@ -62,8 +80,7 @@ public final class ReleaseCancellation {
 
     private static List<Change> failed(Release release, String reason, RevisionOrigin origin, Instant now, Ids ids) {
         var revision = release.revision();
-        var stack = Revisions.replaceCurrent(
-                release.stack(), revision.with(StackRevision.Result.FAILED).withRest(Optional.empty()));
+        var stack = withFailedRevision(release);
         var changes = new ArrayList<Change>();
         release.jobs()
                 .filter(job -> !ReservedSpecs.isFinishedJob(job)

@@ -126,7 +126,8 @@ public final class StackPlanner {
                         .toList(),
                 finish(draft, changes, applies),
                 DataLosses.of(draft),
-                Hazards.of(draft, after),
+                Stream.concat(Hazards.of(draft, after).stream(), preDeploys.hazards().stream())
+                        .toList(),
                 FailureAction.of(draft, new Release(after, stack, revision)));
     }
 
@@ -248,7 +249,11 @@ public final class StackPlanner {
     /** Returns the stack with the new revision, which supersedes any revision still rolling out. */
     private static Stack stack(PlanDraft draft, StackRevision revision) {
         var revisions = Revisions.append(
-                draft.stack().map(stack -> Revisions.beforeNext(draft.state(), stack)).orElse(List.of()), revision, Revisions.limit(draft));
+                draft.stack()
+                        .map(stack -> Revisions.beforeNext(draft.state(), stack))
+                        .orElse(List.of()),
+                revision,
+                Revisions.limit(draft));
         return draft.stack()
                 .map(stack -> stack.withRevisions(revisions))
                 .orElseGet(() -> new Stack(draft.stackId(), draft.spec().name(), revisions, false));

@@ -58,7 +58,8 @@ public final class StackRollback {
             case RollbackIntent.BackFrom seen ->
                 sparingData(planner, release).or(() -> backFrom(planner, release, seen));
         });
-        return planned.orElseGet(() -> refused(new Refusal.NothingToGoBackTo(name)));
+        return planned.orElseGet(() ->
+                refused(new Refusal.NothingToGoBackTo(name, stack.revisions().size() > 1)));
     }
 
     /**
@@ -235,7 +236,7 @@ public final class StackRollback {
     private static Optional<Planned> toPrevious(RevisionPlanner planner, Release release, boolean keepsUpdates) {
         Optional<StackRevision> lastSettled = release.rollbackTarget();
         return switch (release.on(ReleaseOperation.ROLLBACK)) {
-            case CANCEL -> ReleaseCancellation.abort(planner, release);
+            case CANCEL -> Optional.of(ReleaseCancellation.abort(planner, release));
             case UNDO ->
                 // An undo records the old specs in its revision, so a later rollback would lose the kept secrets.
                 lastSettled.map(target -> planner.keepsSecrets()

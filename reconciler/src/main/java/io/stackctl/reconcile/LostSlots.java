@@ -4,13 +4,16 @@ import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
+import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.cluster.reason.WaitReason;
+import io.stackctl.rollout.ProgressDeadline;
 import io.stackctl.rollout.RestartRules;
 import io.stackctl.rollout.SlotHealth;
 import io.stackctl.rollout.SlotUpdates;
 import io.stackctl.schedule.SlotTasks;
 import io.stackctl.spec.RunOnce;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.text.BriefDuration;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -50,8 +53,8 @@ final class LostSlots {
 
     /**
      * Whether a rollout's task stays on a lost node. It may be running there, so its deadline must not cause a rollback.
-     * A pre-deploy command and {@code stackctl run} keep their deadlines, because a client waits for them and nothing is
-     * rolled back.
+     * The wait for a pre-deploy command has a {@linkplain #overdueCommand limit}. {@code stackctl run} keeps its deadline,
+     * because a client waits for it and nothing is rolled back.
      */
     static boolean awaitsNode(TickDraft draft, Service service, Task task) {
         if (!(service.progress() instanceof Progress.Rolling) || !draft.isLost(task.node())) {
@@ -63,8 +66,33 @@ final class LostSlots {
                 && task.alive()
                 && task.occupiesSlot()
                 && !OutdatedTasks.isOutdated(draft, service, task)
-                && !service.preDeploy()
-                && RunOnce.source(spec).isEmpty();
+                && (service.preDeploy() || RunOnce.source(spec).isEmpty());
+    }
+
+    /**
+     * Why a pre-deploy job fails although its task has not ended: its node has been down for the whole progress deadline.
+     * The wait needs a limit, because it keeps every other deploy of the stack waiting too.
+     */
+    static Optional<RolloutCause> overdueCommand(TickDraft draft, Service service) {
+        if (!service.preDeploy()) {
+            return Optional.empty();
+        }
+        ServiceSpec spec = draft.spec(service);
+        return draft.state()
+                .tasks()
+                .of(service.id())
+                .values()
+                .filter(task -> awaitsNode(draft, service, task))
+                .flatMap(task -> task.node().flatMap(draft.state().nodes()::get).stream())
+                .filter(node ->
+                        SlotRolloutStates.hasPassed(draft, service, ProgressDeadline.forLostCommand(spec, node)))
+                .findFirst()
+                .map(node -> new RolloutCause.Unrecognized(
+                        "the outcome of the command is unknown, because node %s stayed down for the x-progress-deadline of %s"
+                                .formatted(
+                                        node.description().hostname(),
+                                        BriefDuration.of(spec.timings().progressDeadline())),
+                        /* isRequested= */ false));
     }
 
     /**

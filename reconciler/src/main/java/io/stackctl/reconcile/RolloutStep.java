@@ -62,6 +62,11 @@ final class RolloutStep {
     }
 
     private void advance() {
+        Optional<RolloutCause> lostCommand = LostSlots.overdueCommand(draft, service);
+        if (lostCommand.isPresent()) {
+            fail(lostCommand.get());
+            return;
+        }
         if (slots.failedCount() + slots.count(SlotRolloutState.Stage.FAILED_FOR_GOOD) > 0
                 && RolloutMonitor.onlyRetries(draft, service, rolling)) {
             if (slots.all().stream().noneMatch(this::isInMonitorPeriod)) {

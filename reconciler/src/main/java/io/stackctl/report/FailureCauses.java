@@ -185,7 +185,8 @@ public final class FailureCauses {
                 .flatMap(service -> service.tasks().stream().map(task -> new WitnessedTask(service, task)))
                 .filter(found -> found.task().phase().failure()
                         && revision.specs().contains(found.task().spec())
-                        && before.filter(old -> old.specs().contains(found.task().spec()))
+                        && before.filter(
+                                        old -> old.specs().contains(found.task().spec()))
                                 .isEmpty())
                 .max(Comparator.comparing(found -> found.task().creationOrder()))
                 .map(found -> TaskFailureSummary.of(found.task(), found.service(), facts));
@@ -308,7 +309,8 @@ public final class FailureCauses {
             case Fault.Broken broken -> ofBrokenService(service(broken.service()));
             case Fault.Abandoned _ ->
                 FailureCause.withoutTask(
-                        Optional.empty(), "a service was removed or rolled back before the release finished");
+                        Optional.empty(),
+                        "the release was aborted, or a service was removed or rolled back before it finished");
         };
     }
 

@@ -3,6 +3,7 @@ package io.stackctl.report;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
+import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
@@ -137,6 +138,21 @@ public record ReleaseFacts(
             case Progress.Settled _ -> Optional.empty();
         };
         return undoneAt.flatMap(time -> releaseStart().filter(time::isBefore)).isPresent();
+    }
+
+    /** Whether the release creates or changes the service. A reader that has no plan finds that in the history. */
+    boolean changes(ServiceState service) {
+        List<StackRevision> revisions = history.map(Stack::revisions).orElse(List.of()).stream()
+                .filter(revision -> revision.number() <= expected.stackRevision())
+                .toList();
+        if (!expected.planUnknown() || revisions.size() < 2) {
+            return expected.changes(service.name());
+        }
+        ServiceId id = service.service().id();
+        return !revisions
+                .getLast()
+                .specOf(id)
+                .equals(revisions.get(revisions.size() - 2).specOf(id));
     }
 
     private Optional<Instant> releaseStart() {

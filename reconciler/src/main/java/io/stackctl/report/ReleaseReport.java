@@ -1,6 +1,5 @@
 package io.stackctl.report;
 
-import java.util.function.UnaryOperator;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Progress;
@@ -11,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -60,7 +60,11 @@ public record ReleaseReport(
 
     /** Lets a client complete each of the next commands, for example with the options that select its cluster. */
     public ReleaseReport withCommands(UnaryOperator<String> completion) {
-        return with(List.of(), next.stream().map(step -> new NextStep(step.purpose(), completion.apply(step.command()))).toList());
+        return with(
+                List.of(),
+                next.stream()
+                        .map(step -> new NextStep(step.purpose(), completion.apply(step.command())))
+                        .toList());
     }
 
     private static ReleaseReport of(ReleaseFacts facts, boolean timedOut) {
@@ -86,12 +90,17 @@ public record ReleaseReport(
                 .filter(node -> node.status().state() == Node.State.DOWN)
                 .map(Node::id)
                 .collect(Collectors.toCollection(TreeSet::new));
+        Set<String> changed = facts.status().services().stream()
+                .filter(facts::changes)
+                .map(ServiceState::name)
+                .collect(Collectors.toCollection(TreeSet::new));
         return facts.status().services().stream()
                 .flatMap(service -> ServingReplicas.of(service, facts, downNodes).stream())
                 .sorted(Comparator.comparing((ServingReplicas replicas) -> !replicas.isDown())
                         .thenComparing(ServingReplicas::isComplete)
+                        .thenComparing(ServingReplicas::isUpToDate)
                         .thenComparing(replicas -> !failedService.equals(Optional.of(replicas.service())))
-                        .thenComparing(replicas -> !facts.expected().changes(replicas.service())))
+                        .thenComparing(replicas -> !changed.contains(replicas.service())))
                 .toList();
     }
 

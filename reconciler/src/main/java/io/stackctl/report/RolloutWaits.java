@@ -237,7 +237,12 @@ public record RolloutWaits(StackStatus status, Optional<StackRevision> revision)
         if (isOnLostNode(slotTasks)) {
             return label(task) + " waits for node "
                     + TaskDescriptions.hostname(task.node().orElseThrow(), status.nodes())
-                    + ", which is down, until it returns or is removed";
+                    + ", which is down, until it returns or is removed"
+                    + TaskDescriptions.downNode(task, status.nodes())
+                            .filter(_ -> service.service().preDeploy())
+                            .map(node -> "; the command may still be running there, and the deploy fails in "
+                                    + until(ProgressDeadline.forLostCommand(service.spec(), node)))
+                            .orElse("");
         }
         Optional<String> portWait = portWait(service, task);
         if (portWait.isPresent()) {

@@ -59,6 +59,8 @@ public record ServiceHealth(
         RESTARTING,
         UNHEALTHY,
         DEGRADED,
+        /** A task that runs to completion is on a node that is down. */
+        UNKNOWN,
         WAITING,
         ROLLING_BACK,
         ROLLED_BACK,
@@ -223,7 +225,7 @@ public record ServiceHealth(
         /** Problems of the tasks themselves, which can occur in any state of a rollout. */
         private Optional<ServiceHealth> taskProblem() {
             if (service.spec().schedule().isPresent()) {
-                return placementProblem(Level.WARNING).or(this::lastRunProblem);
+                return placementProblem(Level.WARNING).or(this::lastRunProblem).or(this::lostRun);
             }
             Level level = outageLevel();
             return newest(RestartRules::isStoppedByClient)
@@ -236,7 +238,23 @@ public record ServiceHealth(
                     .or(() -> stopProblem(level))
                     .or(() -> evictionProblem(level))
                     .or(() -> failureProblem(level))
-                    .or(() -> healthCheckProblem(level));
+                    .or(() -> healthCheckProblem(level))
+                    .or(this::lostRun);
+        }
+
+        private Optional<ServiceHealth> lostRun() {
+            if (SlotHealth.isLongRunning(service.spec())) {
+                return Optional.empty();
+            }
+            return slots.stream()
+                    .flatMap(slot -> slot.task().stream())
+                    .filter(task -> task.occupiesSlot() && TaskDescriptions.isUnknown(task, nodes))
+                    .findFirst()
+                    .map(task -> withoutTask(
+                                    Level.WARNING,
+                                    State.UNKNOWN,
+                                    label(task) + " may still be running or may have ended; its node is down")
+                            .withSince(unreachableSince(task)));
         }
 
         private Optional<ServiceHealth> evictionProblem(Level level) {

@@ -19,8 +19,9 @@ import java.util.stream.Collectors;
  *
  * @param service the full name
  * @param versions the oldest first
+ * @param outdated whether a task serves that an unfinished update has not replaced
  */
-public record ServingReplicas(String service, String shortName, long desired, List<Share> versions) {
+public record ServingReplicas(String service, String shortName, long desired, List<Share> versions, boolean outdated) {
     /** The serving tasks that run one version. */
     public record Share(TaskVersion version, int count) {}
 
@@ -52,7 +53,15 @@ public record ServingReplicas(String service, String shortName, long desired, Li
                 service.name(),
                 service.shortName(),
                 Replicas.of(service, status.nodes()).desired(),
-                shares));
+                shares,
+                service.tasks().stream()
+                        .anyMatch(task -> serves(task, downNodes) && isOutdated(task, service, facts))));
+    }
+
+    private static boolean isOutdated(Task task, ServiceState service, ReleaseFacts facts) {
+        return facts.spec(TaskVersion.servingSpec(task, service), service)
+                .filter(service.spec()::keepsTasksOf)
+                .isEmpty();
     }
 
     private static boolean serves(Task task, Set<NodeId> downNodes) {
@@ -72,6 +81,11 @@ public record ServingReplicas(String service, String shortName, long desired, Li
 
     public boolean isComplete() {
         return !isDown() && count() >= desired;
+    }
+
+    /** Whether all replicas serve the service's current version. */
+    public boolean isUpToDate() {
+        return isComplete() && !outdated;
     }
 
     /** Such as {@code web 3 of 3, on shop/web:2 (revision 2)} or {@code web is DOWN: 0 of 1 replicas serve}. */

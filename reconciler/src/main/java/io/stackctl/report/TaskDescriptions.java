@@ -1,5 +1,6 @@
 package io.stackctl.report;
 
+import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Phase;
@@ -17,6 +18,9 @@ import java.util.stream.Stream;
 
 /** Describes tasks in progress output. */
 public final class TaskDescriptions {
+    /** The state of a task that {@link #isUnknown}, with its reason. */
+    public static final String UNKNOWN = "unknown (its node is down)";
+
     private static final int MAX_LISTED_NAMES = 5;
 
     private TaskDescriptions() {}
@@ -39,7 +43,22 @@ public final class TaskDescriptions {
         return service.spec().container().declaresHealthCheck();
     }
 
-    /** Returns the task's state in a few words. */
+    /** Whether the task was allowed to start, and its node is down, so that its last reported state may be out of date. */
+    public static boolean isUnknown(Task task, List<Node> nodes) {
+        return task.alive()
+                && task.desired() != Desired.READY
+                && downNode(task, nodes).isPresent();
+    }
+
+    /** The task's node, if that is down. */
+    static Optional<Node> downNode(Task task, List<Node> nodes) {
+        return nodes.stream()
+                .filter(node ->
+                        node.status().state() == Node.State.DOWN && task.node().equals(Optional.of(node.id())))
+                .findFirst();
+    }
+
+    /** Returns the task's last reported state in a few words. */
     public static String state(Task task, ServiceState service) {
         if (task.alive() && task.phase() == Phase.RUNNING) {
             return task.serving() instanceof Serving.InRotation ? servingLabel(service) : "running, not serving yet";

@@ -16,11 +16,15 @@ import java.util.Optional;
  * @param revision the stack revision that deployed it; a rollback counts as the revision that it restores
  */
 public record TaskVersion(Optional<String> image, Optional<Long> revision) {
-    /** After a finished rollout, a serving task matches the current spec even if its version number is lower. */
     static TaskVersion ofServing(Task task, ServiceState service, ReleaseFacts facts) {
+        return of(servingSpec(task, service), service, facts);
+    }
+
+    /** After a finished rollout, a serving task matches the current spec even if its version number is lower. */
+    static SpecKey servingSpec(Task task, ServiceState service) {
         Progress progress = service.service().progress();
         boolean finished = progress instanceof Progress.Settled || progress instanceof Progress.RolledBack;
-        return of(finished ? service.service().spec() : task.spec(), service, facts);
+        return finished ? service.service().spec() : task.spec();
     }
 
     static TaskVersion of(SpecKey key, ServiceState service, ReleaseFacts facts) {

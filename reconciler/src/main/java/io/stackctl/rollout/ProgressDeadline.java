@@ -3,6 +3,7 @@ package io.stackctl.rollout;
 import io.stackctl.cluster.Attempts;
 import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Limits;
+import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Task;
 import io.stackctl.schedule.SlotTasks;
@@ -68,6 +69,11 @@ public final class ProgressDeadline {
         return Limits.ACKNOWLEDGE_WITHIN
                 .plus(ofService.timings().drain())
                 .plus(ofTask.container().stopGrace());
+    }
+
+    /** When a pre-deploy command counts as failed if its node, which is down, has not returned. */
+    public static Instant forLostCommand(ServiceSpec job, Node down) {
+        return down.updatedAt().plus(job.timings().progressDeadline());
     }
 
     /** How long a service may keep crashing after its monitor period, once the rest of its stack is up. */

@@ -39,8 +39,8 @@ public final class RunOnce {
     }
 
     /**
-     * Copies the service's networks, files, limits, reservations, placement and stack labels. The manager adds its
-     * registry credentials. Ports and aliases are omitted so that no client is routed to the task, and the health check
+     * Copies the service's networks, files, limits, reservations, placement, progress deadline and stack labels.
+     * The manager adds its registry credentials. Ports and aliases are omitted so that no client is routed to the task, and the health check
      * is disabled because it would kill the task.
      */
     public static ServiceSpec like(ServiceSpec service, String name, Command command, Mode mode) {
@@ -69,7 +69,7 @@ public final class RunOnce {
                 List.of(),
                 EndpointMode.DNSRR,
                 new TaskTimings(
-                        defaults.timings().drain(), defaults.timings().progressDeadline(), standbyLease(service)),
+                        defaults.timings().drain(), service.timings().progressDeadline(), standbyLease(service)),
                 Optional.empty(),
                 0);
     }

@@ -114,7 +114,7 @@ class StackRollbackTest {
     void theFirstRevisionCannotBeRolledBack() {
         deploy("app:1");
         assertThat(((Planned.Refused) rollback(Optional.empty())).reasons())
-                .containsExactly(new Refusal.NothingToGoBackTo("demo"));
+                .containsExactly(new Refusal.NothingToGoBackTo("demo", false));
     }
 
     @Test

@@ -14,6 +14,7 @@ import io.stackctl.report.HealthCheckOutput;
 import io.stackctl.report.ServiceState;
 import io.stackctl.report.StackStatus;
 import io.stackctl.report.TaskDescriptions;
+import io.stackctl.rollout.RestartRules;
 import io.stackctl.view.StackPhase;
 import java.time.Duration;
 import java.time.Instant;
@@ -132,6 +133,11 @@ public final class ProgressEvents {
         if (task.phase().failure() && earlier.map(Task::alive).orElse(true)) {
             collected.add(ProgressEvent.failedTask(
                     name, "FAILED " + label(task, after.nodes()) + ": " + TaskDescriptions.failure(task), task));
+        } else if (isLostRun(service, task, after)) {
+            if (earlier.filter(previous -> isLostRun(service, previous, before.orElseThrow()))
+                    .isEmpty()) {
+                collected.add(ProgressEvent.of(name, label(task, after.nodes()) + "  " + TaskDescriptions.UNKNOWN));
+            }
         } else if (isServing(task) && !earlier.map(ProgressEvents::isServing).orElse(false)) {
             String from = earlier.map(previous -> TaskDescriptions.state(previous, service) + " -> ")
                     .orElse("");
@@ -170,6 +176,13 @@ public final class ProgressEvents {
                     .ifPresent(text ->
                             collected.add(ProgressEvent.forPeople(name, label(task, after.nodes()) + "  " + text)));
         }
+    }
+
+    /** Whether the task's node is down, and no other task will take its place. */
+    private static boolean isLostRun(ServiceState service, Task task, StackStatus status) {
+        return task.occupiesSlot()
+                && !RestartRules.canReschedule(service.spec().restart(), task)
+                && TaskDescriptions.isUnknown(task, status.nodes());
     }
 
     /** The leader warns about a lost port only when the update ends, which is after the task began to serve. */

@@ -64,11 +64,10 @@ public final class ReportBlock {
                 .toList();
     }
 
-    /** A service that lacks replicas is never left out. */
+    /** A service that lacks replicas, or still serves an earlier version, is never left out. */
     private static List<String> serving(List<ServingReplicas> services) {
-        long incomplete =
-                services.stream().filter(service -> !service.isComplete()).count();
-        long shown = Math.max(incomplete, MAX_COMPLETE_SERVICES);
+        long behind = services.stream().filter(service -> !service.isUpToDate()).count();
+        long shown = Math.max(behind, MAX_COMPLETE_SERVICES);
         long others = services.size() - shown;
         if (others <= 1) {
             return services.stream().map(ServingReplicas::text).toList();

@@ -293,6 +293,9 @@ final class ServiceViews {
                     },
                     "");
         }
+        if (isUnknown()) {
+            return line(Mark.WAITING, "unknown", slotStatus(slots.getFirst(), this::waitReason));
+        }
         Optional<Task> ignored = slots.stream()
                 .flatMap(slot -> slot.task().stream())
                 .filter(IgnoredFailures::isMarked)
@@ -312,6 +315,15 @@ final class ServiceViews {
                 remark.orElseGet(this::changes),
                 note,
                 note);
+    }
+
+    /** Whether every task is on a node that is down. */
+    private boolean isUnknown() {
+        return !slots.isEmpty()
+                && slots.stream()
+                        .allMatch(slot -> slot.task()
+                                .filter(task -> TaskDescriptions.isUnknown(task, status.nodes()))
+                                .isPresent());
     }
 
     private Optional<String> nextRun() {
@@ -351,6 +363,9 @@ final class ServiceViews {
         boolean failed = slots.stream().anyMatch(slot -> slot.stage() == SlotView.Stage.FAILED);
         if (failed && !placed) {
             return pendingLine(Mark.FAILED, "failed");
+        }
+        if (isUnknown()) {
+            return pendingLine(Mark.WAITING, "unknown");
         }
         return pendingLine(Mark.MOVING, hasOutdatedTasks ? "updating" : "starting");
     }
@@ -404,6 +419,9 @@ final class ServiceViews {
         Task task = slot.task().get();
         if (task.phase().failure()) {
             return slot.label(status.nodes()) + ": " + TaskDescriptions.failure(task);
+        }
+        if (TaskDescriptions.isUnknown(task, status.nodes())) {
+            return slot.label(status.nodes()) + ": " + TaskDescriptions.UNKNOWN;
         }
         if (slot.stage() == SlotView.Stage.DONE) {
             return slot.label(status.nodes()) + ": to be replaced";

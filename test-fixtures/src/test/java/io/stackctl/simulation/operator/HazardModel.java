@@ -4,6 +4,7 @@ import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Feature;
 import io.stackctl.cluster.LocalVolume;
+import io.stackctl.cluster.Node;
 import io.stackctl.plan.Hazard;
 import io.stackctl.simulation.engine.World;
 import io.stackctl.simulation.invariant.Violation;
@@ -30,7 +31,8 @@ import java.util.stream.Stream;
  * @param prunes whether the request removes the stack's other services
  */
 record HazardModel(World world, ClusterState before, List<ServiceSpec> requested, boolean prunes) {
-    static final Set<Hazard.Kind> KINDS = Set.of(Hazard.Kind.DETACH, Hazard.Kind.SPLIT, Hazard.Kind.OVERLAP, Hazard.Kind.CANARY);
+    static final Set<Hazard.Kind> KINDS =
+            Set.of(Hazard.Kind.DETACH, Hazard.Kind.SPLIT, Hazard.Kind.OVERLAP, Hazard.Kind.CANARY, Hazard.Kind.RERUN);
 
     /** {@code refused} are the hazards that had to be accepted before the request made the {@code changes}. */
     void check(List<Hazard> refused, List<Change> changes) {
@@ -102,8 +104,17 @@ record HazardModel(World world, ClusterState before, List<ServiceSpec> requested
                                 .anyMatch(service -> service.name().equals(spec.name())
                                         && service.canary().isPresent())
                         && hazard.subject().equals(spec.name());
+            case RERUN -> (!spec.preDeploy().isEmpty() || hazard.subject().equals(spec.name())) && hasLostRun(hazard);
             default -> false;
         };
+    }
+
+    private boolean hasLostRun(Hazard hazard) {
+        return before.tasks()
+                .values()
+                .filter(task -> task.alive() && before.spec(task.spec()).name().startsWith(hazard.subject()))
+                .flatMap(task -> task.node().flatMap(before.nodes()::get).stream())
+                .anyMatch(node -> node.status().state() == Node.State.DOWN);
     }
 
     private static boolean replacesUpload(ServiceSpec old, ServiceSpec spec) {

@@ -186,6 +186,13 @@ public final class StackModel implements Invariant {
         }
         manual.stopped.addAll(lastingStops);
         interrupt();
+        if (StackPhase.find(world.leader.withPendingRequests(), stack, false)
+                .filter(found -> found.settledBefore().isEmpty())
+                .flatMap(Stack::current)
+                .filter(revision -> revision.result() == StackRevision.Result.FAILED)
+                .isPresent()) {
+            return; // A first deploy was canceled, so the CLI waits only for its commands to stop.
+        }
         await(
                 new Expectation(world.state.revision().next(), plan.to(), !plan.isEmpty(), plan.steps()).forRollback(),
                 Optional.empty());

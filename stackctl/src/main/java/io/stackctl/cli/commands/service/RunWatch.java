@@ -10,8 +10,12 @@ import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.TaskError;
+import io.stackctl.report.TaskDescriptions;
+import io.stackctl.spec.ServiceSpec;
+import io.stackctl.text.BriefDuration;
 import io.stackctl.wire.retry.Backoff;
 import io.stackctl.wire.retry.Deadline;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -23,6 +27,9 @@ final class RunWatch {
     private final String service;
     private List<Node> nodes = List.of();
     private String lastProblem = "";
+
+    /** Present while the task's node is down. */
+    private Optional<Deadline> nodeWait = Optional.empty();
 
     RunWatch(CommandContext context, ClusterClient client, String service) {
         this.context = context;
@@ -40,8 +47,22 @@ final class RunWatch {
         Optional<Task> task = OneOffTask.current(tasks.services().getFirst().tasks());
         if (task.isPresent() && !OneOffTask.isFinished(task.get())) {
             problem(task.get()).ifPresent(this::warn);
+            limitWaitForNode(task.get(), tasks.services().getFirst().spec());
         }
         return task;
+    }
+
+    /** Fails once the task's node has been down for the whole progress deadline, since it may never return. */
+    private void limitWaitForNode(Task task, ServiceSpec spec) throws CommandException {
+        Duration limit = spec.timings().progressDeadline();
+        nodeWait = TaskDescriptions.isUnknown(task, nodes)
+                ? nodeWait.or(() -> Optional.of(Deadline.after(limit)))
+                : Optional.empty();
+        if (nodeWait.filter(Deadline::hasExpired).isPresent()) {
+            throw CommandException.error("the outcome of the command is unknown, because node "
+                    + TaskDescriptions.hostname(task.node().orElseThrow(), nodes)
+                    + " stayed down for the x-progress-deadline of " + BriefDuration.of(limit));
+        }
     }
 
     /** Waits until the task meets the condition or has finished. */

@@ -11,10 +11,13 @@ import io.stackctl.cli.framework.StackNames;
 import io.stackctl.cli.wait.WaitOptions;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
+import io.stackctl.cluster.Task;
 import io.stackctl.plan.RollbackOptions;
 import io.stackctl.release.RollbackIntent;
+import io.stackctl.report.ServiceState;
 import io.stackctl.wire.LockHolder;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -68,7 +71,7 @@ public final class AbortCommand implements Callable<Integer> {
     private Responses.RollbackResult abort(ClusterClient client, StackLock lock)
             throws CommandException, ClusterException, InterruptedException {
         Stack found = client.stack(stack).orElseThrow(() -> CommandException.error("nothing found in stack: " + stack));
-        String message = "aborted revision " + unfinishedRevision(found).number();
+        String message = "aborted revision " + unfinishedRevision(client, found).number();
         return client.rollback(
                 stack,
                 new RollbackIntent.Abort(),
@@ -78,15 +81,30 @@ public final class AbortCommand implements Callable<Integer> {
                 lock);
     }
 
-    private static StackRevision unfinishedRevision(Stack stack) throws CommandException {
+    private static StackRevision unfinishedRevision(ClusterClient client, Stack stack)
+            throws CommandException, ClusterException, InterruptedException {
         var revision = stack.current()
                 .orElseThrow(() -> CommandException.error("stack " + stack.name() + " has never been deployed"));
         return switch (revision.result()) {
             case ROLLING, PAUSED -> revision;
             case SETTLED, FAILED, SUPERSEDED ->
                 throw CommandException.error("nothing to abort: revision " + revision.number() + " of " + stack.name()
-                        + " has already finished; to undo it, run: "
-                        + (revision.number() > 1 ? "stackctl rollback " : "stackctl rm ") + stack.name());
+                        + " has already finished; " + advice(client, stack));
         };
+    }
+
+    /** The pre-deploy commands of a failed release keep running, and hold up the next deploy. */
+    private static String advice(ClusterClient client, Stack stack) throws ClusterException, InterruptedException {
+        List<String> jobs = client.tasks(Optional.of(stack.name()), List.of()).services().stream()
+                .filter(job -> job.service().preDeploy()
+                        && !job.service().removing()
+                        && job.tasks().stream().anyMatch(Task::alive))
+                .map(ServiceState::name)
+                .toList();
+        if (!jobs.isEmpty()) {
+            return "to end its x-pre-deploy commands, run: stackctl service rm " + String.join(" ", jobs);
+        }
+        return "to undo it, run: " + (stack.revisions().getLast().number() > 1 ? "stackctl rollback " : "stackctl rm ")
+                + stack.name();
     }
 }

@@ -10,6 +10,9 @@ import io.stackctl.cli.framework.ExitCode;
 import io.stackctl.cli.wait.AwaitedStack;
 import io.stackctl.cli.wait.DeployWait;
 import io.stackctl.cli.wait.WaitOptions;
+import io.stackctl.cluster.Service;
+import io.stackctl.cluster.Stack;
+import io.stackctl.cluster.StackRevision;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -32,6 +35,11 @@ record RollbackRun(CommandContext context, WaitOptions options, LockOption lockO
             if (options.detach) {
                 return ExitCode.SUCCESS;
             }
+            if (!started.changed() && hasNothingToRestore(client)) {
+                printer.end();
+                return new StopWait(context, client, options)
+                        .run(new AwaitedStack(stack, command), started.revision(), Service::preDeploy);
+            }
             return new DeployWait(
                             context,
                             client,
@@ -41,5 +49,14 @@ record RollbackRun(CommandContext context, WaitOptions options, LockOption lockO
                             options.rolloutTimeout())
                     .run();
         }
+    }
+
+    /** Whether the request has only canceled the pre-deploy commands of a first deploy, so that nothing will converge. */
+    private boolean hasNothingToRestore(ClusterClient client) throws ClusterException, InterruptedException {
+        return client.stack(stack)
+                .filter(found -> found.settledBefore().isEmpty())
+                .flatMap(Stack::current)
+                .filter(revision -> revision.result() == StackRevision.Result.FAILED)
+                .isPresent();
     }
 }

@@ -1,6 +1,5 @@
 package io.stackctl.cli.commands.stack;
 
-import java.util.function.UnaryOperator;
 import io.stackctl.cli.listing.Cells;
 import io.stackctl.cli.listing.RevisionRows;
 import io.stackctl.cli.listing.RowBuilder;
@@ -36,6 +35,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -46,7 +46,12 @@ import java.util.stream.Stream;
  * @param width the terminal's columns; empty if lines must not be wrapped
  * @param onSameCluster completes a suggested command
  */
-record StatusScreen(StackReport report, List<LockHolder> locks, OptionalInt width, boolean color, UnaryOperator<String> onSameCluster) {
+record StatusScreen(
+        StackReport report,
+        List<LockHolder> locks,
+        OptionalInt width,
+        boolean color,
+        UnaryOperator<String> onSameCluster) {
     private static final Layout SERVICES = Layout.of(
             "{{.Name}}\t{{.Replicas}}\t{{.Verdict}}\t{{.Image}}",
             "",
@@ -76,7 +81,8 @@ record StatusScreen(StackReport report, List<LockHolder> locks, OptionalInt widt
                 text.append(line("  fix: ", problem.remedy().text()));
             }
         }
-        return text.append(ending(release.with(HeldUpdates.notes(report.services()), steps).withCommands(onSameCluster)))
+        return text.append(ending(release.with(HeldUpdates.notes(report.services()), steps)
+                        .withCommands(onSameCluster)))
                 .toString();
     }
 
@@ -190,7 +196,7 @@ record StatusScreen(StackReport report, List<LockHolder> locks, OptionalInt widt
         var causes = new FailureCauses(report.facts());
         List<ServiceState> services = report.status().services();
         List<String> rows = new Listing(SERVICES, new Output.Table(Optional.empty()), false)
-                .print(services.stream().map(this::row).toList())
+                .print(services.stream().map(service -> row(service, release)).toList())
                 .lines()
                 .toList();
         String cell = "%-" + (rows.stream().mapToInt(String::length).max().orElse(0) + 3) + "s";
@@ -222,16 +228,27 @@ record StatusScreen(StackReport report, List<LockHolder> locks, OptionalInt widt
         return recovering ? "recovering" : StatusOutput.label(verdict);
     }
 
-    private Value.Struct row(ServiceState service) {
+    private Value.Struct row(ServiceState service, ReleaseReport release) {
         return new RowBuilder()
                 .put("Name", service.name())
                 .put("Replicas", StatusOutput.replicas(report, service))
                 .put("Verdict", verdict(service))
-                .put(
-                        "Image",
-                        TerminalText.singleLine(StoredReference.describe(
-                                service.spec().container().image())))
+                .put("Image", TerminalText.singleLine(images(service, release)))
                 .row();
+    }
+
+    /** The images that serve, the oldest first. If none does, the image that the service should run. */
+    private static String images(ServiceState service, ReleaseReport release) {
+        List<String> serving = release.serving().stream()
+                .filter(replicas -> replicas.service().equals(service.name())
+                        && !service.service().removing())
+                .flatMap(replicas -> replicas.versions().stream())
+                .flatMap(share -> share.version().image().stream())
+                .distinct()
+                .toList();
+        return serving.isEmpty()
+                ? StoredReference.describe(service.spec().container().image())
+                : String.join(",", serving);
     }
 
     private List<NextStep> nextSteps(ReleaseReport release) {

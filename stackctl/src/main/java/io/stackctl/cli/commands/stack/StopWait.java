@@ -12,12 +12,14 @@ import io.stackctl.cli.progress.StackView;
 import io.stackctl.cli.wait.Awaited;
 import io.stackctl.cli.wait.WaitOptions;
 import io.stackctl.cluster.Revision;
+import io.stackctl.cluster.Service;
 import io.stackctl.report.Expectation;
 import io.stackctl.report.ServiceState;
 import io.stackctl.report.StackStatus;
 import io.stackctl.wire.retry.Deadline;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Waits until all tasks of a stopped stack or service have exited. Nodes that are down are reported and not waited for.
@@ -36,16 +38,24 @@ final class StopWait {
     }
 
     ExitCode run(Awaited target, Revision revision) throws ClusterException, InterruptedException {
+        // Do not wait for services that another client has started again.
+        return run(target, revision, Service::stopped);
+    }
+
+    /** Waits for the tasks of the services that {@code isStopping} selects. */
+    ExitCode run(Awaited target, Revision revision, Predicate<Service> isStopping)
+            throws ClusterException, InterruptedException {
         var printer = options.printer(context, target.name());
         try (var _ = new Interruption(() -> onInterrupt(target));
                 var feed = target.watch(client)) {
-            return await(target, revision, feed, printer);
+            return await(target, revision, isStopping, feed, printer);
         } finally {
             printer.end();
         }
     }
 
-    private ExitCode await(Awaited target, Revision revision, StackFeed feed, ProgressPrinter printer)
+    private ExitCode await(
+            Awaited target, Revision revision, Predicate<Service> isStopping, StackFeed feed, ProgressPrinter printer)
             throws ClusterException, InterruptedException {
         var expected = new Expectation(revision, 0, true, List.of());
         while (true) {
@@ -70,9 +80,7 @@ final class StopWait {
                     List.of(),
                     context.clock().instant(),
                     timeLeft);
-            // Do not wait for services that another client has started again.
-            var remaining =
-                    RemainingTasks.of(status.get(), service -> service.service().stopped());
+            var remaining = RemainingTasks.of(status.get(), service -> isStopping.test(service.service()));
             if (!remaining.anyReachable()) {
                 if (remaining.downNodes().isEmpty()) {
                     printer.replaceView("stopped in " + Durations.brief(deadline.elapsed()));
