@@ -67,6 +67,10 @@ public sealed interface Change {
 
     record RemoveBackupStatus(String key) implements Change {}
 
+    record PutAcceptedCommand(AcceptedCommand command) implements Change {}
+
+    record RemoveAcceptedCommand(String key) implements Change {}
+
     record PutVolume(LocalVolume volume) implements Change {}
 
     record RemoveVolume(String name) implements Change {}

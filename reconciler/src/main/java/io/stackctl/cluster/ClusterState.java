@@ -19,6 +19,7 @@ import java.util.stream.Stream;
  * @param webhooks the receivers of notifications, by name
  * @param backupRepositories the backup repositories, by name
  * @param backupStatuses the schedules and last results of backups, by {@link BackupStatus#key}
+ * @param acceptedCommands the latest deploys and removals, by {@link AcceptedCommand#key}
  */
 public record ClusterState(
         Revision revision,
@@ -41,7 +42,8 @@ public record ClusterState(
         Table<String, Webhook> webhooks,
         Table<String, BackupRepository> backupRepositories,
         Table<String, BackupStatus> backupStatuses,
-        Table<ServiceId, FormerVirtualIps> formerVirtualIps) {
+        Table<ServiceId, FormerVirtualIps> formerVirtualIps,
+        Table<String, AcceptedCommand> acceptedCommands) {
 
     public ClusterState {
         networks = networks.indexed(NetworkIndex.NETWORKS);
@@ -64,6 +66,7 @@ public record ClusterState(
             Table.empty(),
             RequestResults.NONE,
             Optional.empty(),
+            Table.empty(),
             Table.empty(),
             Table.empty(),
             Table.empty(),
@@ -169,6 +172,11 @@ public record ClusterState(
                 copy.backupStatuses(backupStatuses.with(status.key(), status)).build();
             case Change.RemoveBackupStatus(var key) ->
                 copy.backupStatuses(backupStatuses.without(key)).build();
+            case Change.PutAcceptedCommand(var command) ->
+                copy.acceptedCommands(acceptedCommands.with(command.key(), command))
+                        .build();
+            case Change.RemoveAcceptedCommand(var key) ->
+                copy.acceptedCommands(acceptedCommands.without(key)).build();
             case Change.NoteUse _ -> this;
         };
     }
@@ -196,6 +204,7 @@ public record ClusterState(
                         webhooks.values().map(Change.PutWebhook::new),
                         backupRepositories.values().map(Change.PutBackupRepository::new),
                         backupStatuses.values().map(Change.PutBackupStatus::new),
+                        acceptedCommands.values().map(Change.PutAcceptedCommand::new),
                         requests.keys()
                                 .map(key -> new Change.PutRequestResult(
                                         key, requests.get(key).orElseThrow())))

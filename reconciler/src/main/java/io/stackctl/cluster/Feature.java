@@ -18,6 +18,8 @@ public enum Feature {
     PREDECESSOR_PORTS(14),
     /** A client tells the leader that its rollback follows a deploy that changed nothing. */
     REPORTED_REFUSALS(14),
+    /** The cluster remembers when accepted deploys and removals started, so that earlier ones cannot undo them. */
+    COMMAND_ORDER(14),
     /** A stack records how many revisions it keeps. */
     HISTORY_LIMIT(14),
     /** A spec records that its file left the order or the failure action to the cluster. */

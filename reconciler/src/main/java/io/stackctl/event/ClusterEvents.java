@@ -126,6 +126,8 @@ public final class ClusterEvents {
                     Change.RemoveBackupRepository _,
                     Change.PutBackupStatus _,
                     Change.RemoveBackupStatus _,
+                    Change.PutAcceptedCommand _,
+                    Change.RemoveAcceptedCommand _,
                     Change.PutFormerVirtualIps _,
                     Change.RemoveFormerVirtualIps _,
                     Change.PutRequestResult _,

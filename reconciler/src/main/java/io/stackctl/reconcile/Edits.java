@@ -107,6 +107,8 @@ final class Edits {
                     Change.RemoveBackupRepository _,
                     Change.PutBackupStatus _,
                     Change.RemoveBackupStatus _,
+                    Change.PutAcceptedCommand _,
+                    Change.RemoveAcceptedCommand _,
                     Change.NoteUse _ ->
                 throw new IllegalArgumentException("the reconciler must not make this change: " + change);
         }

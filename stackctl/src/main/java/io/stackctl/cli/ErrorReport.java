@@ -44,7 +44,7 @@ final class ErrorReport {
             case NO_DAEMON, UNREACHABLE, NO_CLUSTER, UNSUPPORTED, NOT_FOUND, REFUSED, TRY_AGAIN, TIMEOUT, OTHER ->
                 ExitCode.ERROR;
             case CANNOT_BE_PLACED -> ExitCode.CANNOT_BE_PLACED;
-            case LOCKED, STALE_PLAN -> ExitCode.CONFLICT;
+            case LOCKED, STALE_PLAN, SUPERSEDED -> ExitCode.CONFLICT;
             case HAZARD -> ExitCode.HAZARD;
         };
     }

@@ -88,6 +88,9 @@ public final class ChangeCodec {
             case Change.RemoveBackupRepository(var name) -> message.setRemoveBackupRepository(name);
             case Change.PutBackupStatus(var status) -> message.setPutBackupStatus(BackupCodec.toMessage(status));
             case Change.RemoveBackupStatus(var key) -> message.setRemoveBackupStatus(key);
+            case Change.PutAcceptedCommand(var command) ->
+                message.setPutAcceptedCommand(CommandOrderCodec.toMessage(command));
+            case Change.RemoveAcceptedCommand(var key) -> message.setRemoveAcceptedCommand(key);
             case Change.RemoveRequestResults(var through) -> message.setRemoveRequestResults(through.value());
             case Change.NoteUse(var task, var use, var user) ->
                 message.setNoteUse(NoteUseMessage.newBuilder()
@@ -141,6 +144,9 @@ public final class ChangeCodec {
             case REMOVE_BACKUP_REPOSITORY -> new Change.RemoveBackupRepository(message.getRemoveBackupRepository());
             case PUT_BACKUP_STATUS -> new Change.PutBackupStatus(BackupCodec.read(message.getPutBackupStatus()));
             case REMOVE_BACKUP_STATUS -> new Change.RemoveBackupStatus(message.getRemoveBackupStatus());
+            case PUT_ACCEPTED_COMMAND ->
+                new Change.PutAcceptedCommand(CommandOrderCodec.read(message.getPutAcceptedCommand()));
+            case REMOVE_ACCEPTED_COMMAND -> new Change.RemoveAcceptedCommand(message.getRemoveAcceptedCommand());
             case REMOVE_REQUEST_RESULTS ->
                 new Change.RemoveRequestResults(new Revision(message.getRemoveRequestResults()));
             case NOTE_USE ->

@@ -28,6 +28,7 @@ import io.stackctl.release.RollbackIntent;
 import io.stackctl.schedule.Capacity;
 import io.stackctl.wire.LockHolder;
 import io.stackctl.wire.TrustCodec;
+import io.stackctl.wire.proto.CommandStartMessage;
 import io.stackctl.wire.proto.ControlGrpc;
 import io.stackctl.wire.proto.DaemonGrpc;
 import io.stackctl.wire.proto.DaemonStatusRequest;
@@ -38,6 +39,7 @@ import io.stackctl.wire.proto.LeaveClusterRequest;
 import io.stackctl.wire.proto.ListContentsRequest;
 import io.stackctl.wire.proto.ListNodesRequest;
 import io.stackctl.wire.proto.ListServicesRequest;
+import io.stackctl.wire.proto.ListStackLocksReply;
 import io.stackctl.wire.proto.ListStackLocksRequest;
 import io.stackctl.wire.proto.ListStacksRequest;
 import io.stackctl.wire.proto.ListTasksRequest;
@@ -71,6 +73,8 @@ public final class ClusterClient implements AutoCloseable {
     private final Runnable onClose;
 
     private final CommandId command = new CommandId();
+
+    private Optional<CommandStartMessage> start = Optional.empty();
 
     private ClusterClient(ManagedChannel connection, Channel channel, Runnable onClose) {
         this.connection = connection;
@@ -151,6 +155,15 @@ public final class ClusterClient implements AutoCloseable {
     }
 
     /**
+     * Makes this client's deploys and removals count as started now. The managers refuse such a deploy if it would undo a command that
+     * started later, so call this before anything that builds or waits. Managers of 1.5.0 keep no such order.
+     */
+    public void markStart(String stack) throws ClusterException, InterruptedException {
+        ListStackLocksReply reply = listLocks(stack);
+        start = reply.hasCommandStart() ? Optional.of(reply.getCommandStart()) : Optional.empty();
+    }
+
+    /**
      * Acquires the lock that is required to change the given stacks.
      *
      * @param purpose one word that tells other users why the lock is held
@@ -179,6 +192,7 @@ public final class ClusterClient implements AutoCloseable {
                 .filter(content -> !stored.contains(content.getName()))
                 .toList();
         request.clearConfigContents().addAllConfigContents(missing);
+        start.ifPresent(request::setCommandStart);
         return Calls.withRetries(() -> {
             var control = control(Limits.DEPLOY_TIMEOUT);
             var message = request.setLockToken(lock.token()).build();
@@ -199,10 +213,14 @@ public final class ClusterClient implements AutoCloseable {
 
     /** The holder of the stack's lock, followed by the clients that wait to write. */
     public List<LockHolder> lockQueue(String stack) throws ClusterException, InterruptedException {
-        var request = ListStackLocksRequest.newBuilder().setStack(stack).build();
-        return Calls.withRetries(() -> control(Limits.CALL_TIMEOUT).listStackLocks(request).getClaimsList().stream()
+        return listLocks(stack).getClaimsList().stream()
                 .map(LockHolder::fromMessage)
-                .toList());
+                .toList();
+    }
+
+    private ListStackLocksReply listLocks(String stack) throws ClusterException, InterruptedException {
+        var request = ListStackLocksRequest.newBuilder().setStack(stack).build();
+        return Calls.withRetries(() -> control(Limits.CALL_TIMEOUT).listStackLocks(request));
     }
 
     public Optional<Stack> stack(String name) throws ClusterException, InterruptedException {
@@ -263,6 +281,7 @@ public final class ClusterClient implements AutoCloseable {
             throws ClusterException, InterruptedException {
         var request =
                 RemoveStacksRequest.newBuilder().setRequestId(newRequestId()).addAllNames(names);
+        start.ifPresent(request::setCommandStart);
         return Calls.withRetries(() -> control(Limits.CALL_TIMEOUT)
                 .removeStacks(request.setLockToken(lock.token()).build()));
     }

@@ -4,6 +4,7 @@ import io.grpc.StatusException;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Feature;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.RequestId;
 import io.stackctl.cluster.Revision;
@@ -17,6 +18,7 @@ import io.stackctl.node.control.probe.PortCheck;
 import io.stackctl.node.control.registry.ImageDigests;
 import io.stackctl.node.control.request.Certificates;
 import io.stackctl.node.control.request.IfUnchanged;
+import io.stackctl.node.control.request.OrderedRequests;
 import io.stackctl.node.control.request.StackRequests;
 import io.stackctl.node.control.rpc.Outbox;
 import io.stackctl.node.control.rpc.Replies;
@@ -27,8 +29,8 @@ import io.stackctl.plan.Owners;
 import io.stackctl.plan.RollbackOptions;
 import io.stackctl.release.RollbackIntent;
 import io.stackctl.release.RunTemplates;
+import io.stackctl.wire.CommandOrderCodec;
 import io.stackctl.wire.DecodeException;
-import io.stackctl.wire.LockHolder;
 import io.stackctl.wire.SeenVersionCodec;
 import io.stackctl.wire.proto.AwaitRevisionReply;
 import io.stackctl.wire.proto.AwaitRevisionRequest;
@@ -117,6 +119,7 @@ public final class ControlService extends ControlGrpc.ControlImplBase {
     private final DeployCalls deploys;
     private final TaskLogs logs;
     private final StackLocks locks;
+    private final CommandStarts starts;
     private final RefusedDeploys refusals = new RefusedDeploys(InstantSource.system());
     private final ClusterCalls cluster;
     private final ClientCertificateCalls clients;
@@ -153,6 +156,7 @@ public final class ControlService extends ControlGrpc.ControlImplBase {
         this.deploys = new DeployCalls(publisher, loop, digests, ports, volumes);
         this.logs = logs;
         this.locks = locks;
+        this.starts = new CommandStarts(publisher, loop);
         var parts = new StackParts(
                 loop, (id, stack) -> lockForWrite(id, List.of(stack), "", DOCKER_CLIENT_HOLDER, "deploy"));
         this.services = new ServiceCalls(publisher, loop, digests, parts, ports, volumes);
@@ -169,7 +173,8 @@ public final class ControlService extends ControlGrpc.ControlImplBase {
             boolean isRelease = !preparesRun(message);
             try (var _ = lockForWrite(
                     message.getRequestId(), stacks, message.getLockToken(), message.getAuthor(), "deploy")) {
-                DeployReply reply = deploys.deploy(message);
+                DeployReply reply = deploys.deploy(
+                        message, starts.of(message.hasCommandStart(), message.getCommandStart()), isRelease);
                 if (isRelease) {
                     refusals.forget(client(), message.getStack().getName());
                 }
@@ -237,7 +242,8 @@ public final class ControlService extends ControlGrpc.ControlImplBase {
             StackRequests.Deployed begun;
             try (var _ = lockForWrite(
                     message.getRequestId(), stacks, message.getLockToken(), message.getAuthor(), "rollback")) {
-                begun = Replies.await(loop.submit(IfUnchanged.of(request, SeenVersionCodec.fromMessage(message.getSeen()))));
+                begun = Replies.await(
+                        loop.submit(IfUnchanged.of(request, SeenVersionCodec.fromMessage(message.getSeen()))));
                 locks.awaitsRollout(message.getLockToken());
             }
             return deploys.replyToRollback(begun, message.getName());
@@ -258,13 +264,14 @@ public final class ControlService extends ControlGrpc.ControlImplBase {
 
     @Override
     public void listStackLocks(ListStackLocksRequest message, StreamObserver<ListStackLocksReply> observer) {
-        Replies.respond(
-                observer,
-                () -> ListStackLocksReply.newBuilder()
-                        .addAllClaims(locks.queue(message.getStack()).stream()
-                                .map(LockHolder::toMessage)
-                                .toList())
-                        .build());
+        Replies.respond(observer, () -> {
+            var reply = ListStackLocksReply.newBuilder();
+            locks.queue(message.getStack()).forEach(holder -> reply.addClaims(holder.toMessage()));
+            if (Feature.COMMAND_ORDER.existsIn(publisher.state().settings().format())) {
+                reply.setCommandStart(CommandOrderCodec.toMessage(starts.next()));
+            }
+            return reply.build();
+        });
     }
 
     @Override
@@ -275,7 +282,8 @@ public final class ControlService extends ControlGrpc.ControlImplBase {
                     new RequestId(message.getRequestId()), message.getNamesList(), message.getDryRun());
             try (var _ =
                     lockForWrite(message.getRequestId(), message.getNamesList(), message.getLockToken(), "", "rm")) {
-                return RemovalMessages.reply(Replies.await(loop.submit(request)));
+                var start = starts.of(message.hasCommandStart(), message.getCommandStart());
+                return RemovalMessages.reply(Replies.await(loop.submit(new OrderedRequests.Remove(request, start))));
             }
         });
     }

@@ -2,6 +2,7 @@ package io.stackctl.node.control.api;
 
 import io.grpc.StatusException;
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.CommandStart;
 import io.stackctl.cluster.Grant;
 import io.stackctl.cluster.RequestId;
 import io.stackctl.node.control.loop.ControlLoop;
@@ -11,6 +12,7 @@ import io.stackctl.node.control.probe.BindCheck;
 import io.stackctl.node.control.probe.ComposeDataCheck;
 import io.stackctl.node.control.probe.PortCheck;
 import io.stackctl.node.control.registry.ImageDigests;
+import io.stackctl.node.control.request.OrderedRequests;
 import io.stackctl.node.control.request.StackRequests;
 import io.stackctl.node.control.rpc.Replies;
 import io.stackctl.node.trust.Principal;
@@ -45,7 +47,9 @@ final class DeployCalls {
         this.volumes = volumes;
     }
 
-    DeployReply deploy(DeployRequest message) throws StatusException, DecodeException, InterruptedException {
+    /** {@code isRelease} is false if the deploy only prepares a one-off command. */
+    DeployReply deploy(DeployRequest message, CommandStart start, boolean isRelease)
+            throws StatusException, DecodeException, InterruptedException {
         var decoded = DeployRequests.read(message, publisher.state(), digests);
         if (decoded.imageFailure().isPresent()) {
             throw new DecodeException(
@@ -65,7 +69,8 @@ final class DeployCalls {
         var notes = discovered.notes(before);
         var deployed = new DisprovenHazards(volumes)
                 .submit(
-                        discovered.wrap(deploy),
+                        new OrderedRequests.Deploy(
+                                discovered.wrap(deploy), deploy, message.getSkippedServicesList(), start, isRelease),
                         request -> Replies.await(loop.submit(new QuarantineRetry<>(request, stack.name()))));
         var reply = DeployReplies.reply(deployed, stack.name(), decoded.unchecked(), publisher.state());
         return DeployReplies.withDowntime(reply, deployed, rehearsals).toBuilder()

@@ -27,6 +27,8 @@ public record RequestError(
         CANNOT_BE_PLACED,
         /** The reviewed plan no longer matches what would be done. */
         STALE_PLAN,
+        /** The deploy would undo a deploy or removal that started later. */
+        SUPERSEDED,
         /** The change would do harm that the client has not accepted. */
         HAZARD,
         /** Another client holds the lock. */

@@ -12,6 +12,7 @@ import io.stackctl.node.metrics.Activity;
 import io.stackctl.node.trust.AuditLog;
 import io.stackctl.plan.ImageCatalog;
 import io.stackctl.policy.SpecPolicy;
+import io.stackctl.release.CommandOrder;
 import io.stackctl.view.StackPhase;
 import java.util.List;
 import java.util.Optional;
@@ -78,7 +79,7 @@ final class RequestPlanner {
             if (revision == null) {
                 submission.outcome().complete(new Outcome.Unknown<>(cause));
             } else {
-                if (!caller.isEmpty() && !changes.isEmpty()) {
+                if (!caller.isEmpty() && !changes.stream().allMatch(CommandOrder::isBookkeeping)) {
                     AuditLog.changed(caller, reason, revision.value());
                 }
                 respond(submission, () -> reply.apply(revision));

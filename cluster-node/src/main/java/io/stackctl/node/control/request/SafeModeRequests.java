@@ -13,6 +13,7 @@ public final class SafeModeRequests implements SafeMode {
             return permits(part.request());
         }
         return request instanceof StackRequests.Remove
+                || request instanceof OrderedRequests.Remove
                 || request instanceof ServiceRequests.Remove
                 || request instanceof NetworkRequests.Remove
                 || request instanceof ContentRequests.Remove

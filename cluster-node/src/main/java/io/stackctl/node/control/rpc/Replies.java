@@ -151,6 +151,7 @@ public final class Replies {
         return switch (kind) {
             case CANNOT_BE_PLACED -> ProblemKind.PROBLEM_KIND_CANNOT_BE_PLACED;
             case STALE_PLAN -> ProblemKind.PROBLEM_KIND_STALE_PLAN;
+            case SUPERSEDED -> ProblemKind.PROBLEM_KIND_SUPERSEDED;
             case HAZARD -> ProblemKind.PROBLEM_KIND_HAZARD;
             case LOCKED -> ProblemKind.PROBLEM_KIND_LOCKED;
             case OUT_OF_SEQUENCE -> ProblemKind.PROBLEM_KIND_OUT_OF_SEQUENCE;
@@ -171,7 +172,8 @@ public final class Replies {
             case INTERNAL -> Status.INTERNAL;
             case DENIED -> Status.PERMISSION_DENIED;
             case ALREADY_EXISTS, NETWORK_EXISTS, SERVICE_EXISTS -> Status.ALREADY_EXISTS;
-            case CONFLICT, OUT_OF_SEQUENCE, CANNOT_BE_PLACED, STALE_PLAN, LOCKED, HAZARD -> Status.FAILED_PRECONDITION;
+            case CONFLICT, OUT_OF_SEQUENCE, CANNOT_BE_PLACED, STALE_PLAN, SUPERSEDED, LOCKED, HAZARD ->
+                Status.FAILED_PRECONDITION;
         };
     }
 }

@@ -62,6 +62,7 @@ final class GrpcErrors {
             case PROBLEM_KIND_CANNOT_BE_PLACED -> Optional.of(Reason.CANNOT_BE_PLACED);
             case PROBLEM_KIND_HAZARD -> Optional.of(Reason.HAZARD);
             case PROBLEM_KIND_LOCKED -> Optional.of(Reason.LOCKED);
+            case PROBLEM_KIND_SUPERSEDED -> Optional.of(Reason.SUPERSEDED);
             case PROBLEM_KIND_STALE_PLAN -> Optional.of(Reason.STALE_PLAN);
             case PROBLEM_KIND_NOT_A_MANAGER, PROBLEM_KIND_NO_CLUSTER -> Optional.of(Reason.NO_CLUSTER);
             case PROBLEM_KIND_NOT_THE_LEADER -> Optional.of(Reason.TRY_AGAIN);

@@ -28,6 +28,8 @@ public final class ClusterException extends Exception {
         CANNOT_BE_PLACED,
         LOCKED,
         STALE_PLAN,
+        /** The deploy would undo a deploy or removal that started later. */
+        SUPERSEDED,
         /** The change would do harm that was not accepted. */
         HAZARD,
         OTHER

@@ -13,6 +13,7 @@ import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerDomainSocketChannel;
 import io.stackctl.cli.client.connection.UnixConnection;
 import io.stackctl.wire.ReaderFormat;
+import io.stackctl.wire.proto.CommandStartMessage;
 import io.stackctl.wire.proto.ControlGrpc;
 import io.stackctl.wire.proto.DaemonGrpc;
 import io.stackctl.wire.proto.DaemonStatusReply;
@@ -23,6 +24,8 @@ import io.stackctl.wire.proto.ListNodesReply;
 import io.stackctl.wire.proto.ListNodesRequest;
 import io.stackctl.wire.proto.ListServicesReply;
 import io.stackctl.wire.proto.ListServicesRequest;
+import io.stackctl.wire.proto.ListStackLocksReply;
+import io.stackctl.wire.proto.ListStackLocksRequest;
 import io.stackctl.wire.proto.ListStacksReply;
 import io.stackctl.wire.proto.ListStacksRequest;
 import io.stackctl.wire.proto.ListTasksReply;
@@ -92,6 +95,15 @@ final class TrainingDaemon implements AutoCloseable {
         @Override
         public void lockStacks(LockStacksRequest request, StreamObserver<LockStacksReply> to) {
             to.onNext(LockStacksReply.newBuilder().setHeld(true).build());
+        }
+
+        @Override
+        public void listStackLocks(ListStackLocksRequest request, StreamObserver<ListStackLocksReply> to) {
+            respond(
+                    to,
+                    ListStackLocksReply.newBuilder()
+                            .setCommandStart(CommandStartMessage.getDefaultInstance())
+                            .build());
         }
 
         @Override

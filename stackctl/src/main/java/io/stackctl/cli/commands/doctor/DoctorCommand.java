@@ -110,6 +110,7 @@ public final class DoctorCommand implements Callable<Integer> {
                     CANNOT_BE_PLACED,
                     LOCKED,
                     STALE_PLAN,
+                    SUPERSEDED,
                     HAZARD,
                     OTHER ->
                 Finding.fail("managers", message, "check the daemon's version and log, and run stackctl doctor again");

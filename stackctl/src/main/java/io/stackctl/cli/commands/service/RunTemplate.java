@@ -8,15 +8,9 @@ import io.stackctl.cli.compose.FileSelection;
 import io.stackctl.cli.compose.LocalProject;
 import io.stackctl.cli.compose.PreparedDeploy;
 import io.stackctl.cli.compose.StackInput;
-import io.stackctl.cli.framework.AcceptOption;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
-import io.stackctl.cli.framework.ExitCode;
 import io.stackctl.cli.framework.Limits;
-import io.stackctl.cli.progress.ProgressPrinters;
-import io.stackctl.cli.wait.AwaitedStack;
-import io.stackctl.cli.wait.DeployWait;
-import io.stackctl.cli.wait.WaitTimeout;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.release.RunTemplates;
@@ -24,7 +18,6 @@ import io.stackctl.report.ServiceState;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.project.ProjectLifecycle;
-import io.stackctl.wire.LockHolder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -85,21 +78,22 @@ final class RunTemplate {
     /** A template lacks the service's ports, schedule and pre-deploy command, so it must not get tasks. */
     static void requireRealService(CommandContext context, ServiceState service) throws CommandException {
         if (RunTemplates.isTemplate(service.spec())) {
-            throw CommandException.error("service " + service.name()
-                    + " is only prepared for one-off commands; start it with: " + context.onSameCluster("stackctl deploy --project --service " + service.shortName()));
+            throw CommandException.error(
+                    "service " + service.name() + " is only prepared for one-off commands; start it with: "
+                            + context.onSameCluster("stackctl deploy --project --service " + service.shortName()));
         }
-    }
-
-    void repairDependencies(boolean registryAuth) throws Exception {
-        new RunRepairs(context, client, files, stack, registryAuth).deployFor(shortName);
     }
 
     String serviceName() {
         return stack + "_" + shortName;
     }
 
-    /** Returns once the template is deployed and, if requested, its dependencies are up. */
-    void deploy(boolean withDependencies, boolean registryAuth) throws Exception {
+    /** Returns once the template is deployed and, if requested, its dependencies are repaired and up. */
+    void deploy(boolean withDependencies, boolean repairs, boolean registryAuth) throws Exception {
+        client.markStart(stack);
+        if (withDependencies && repairs) {
+            new RunRepairs(context, client, files, stack, registryAuth).deployFor(shortName);
+        }
         requireDeployable(deployed.orElse(List.of()));
         PreparedDeploy prepared = prepare(List.of(shortName), withDependencies, registryAuth);
         List<ServiceSpec> selected = prepared.request().stack().services();
@@ -165,7 +159,9 @@ final class RunTemplate {
         if (result != StackRevision.Result.PAUSED && result != StackRevision.Result.FAILED) {
             return;
         }
-        Optional<String> rollback = fetchStack().flatMap(Stack::settledBefore).map(_ -> context.onSameCluster("stackctl rollback " + stack));
+        Optional<String> rollback = fetchStack()
+                .flatMap(Stack::settledBefore)
+                .map(_ -> context.onSameCluster("stackctl rollback " + stack));
         throw CommandException.error("run cannot add service " + shortName + " because the release of stack " + stack
                 + " has failed or is paused; complete a deploy first"
                 + rollback.map(", or roll back with: "::concat).orElse(""));

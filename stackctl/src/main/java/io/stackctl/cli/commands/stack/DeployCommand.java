@@ -1,6 +1,5 @@
 package io.stackctl.cli.commands.stack;
 
-import io.stackctl.cli.compose.ProjectHint;
 import io.stackctl.cli.build.ProjectImages;
 import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.Requests;
@@ -9,6 +8,7 @@ import io.stackctl.cli.client.StackLock;
 import io.stackctl.cli.client.connection.ClassPreloading;
 import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.compose.PreparedDeploy;
+import io.stackctl.cli.compose.ProjectHint;
 import io.stackctl.cli.compose.SharedConnection;
 import io.stackctl.cli.compose.StackInput;
 import io.stackctl.cli.framework.AcceptOption;
@@ -250,7 +250,8 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand, G
         var printer = report.wrap(context, inner, stack, List.copyOf(locations.keySet()));
         try {
             var client = connection.client();
-            // Builds come before the lock, so that other deploys do not wait for them.
+            // Builds come before the lock, so that other deploys do not wait for them. The start keeps their order.
+            client.markStart(stack);
             var built = buildAndUpload(client, push ? acceptBeforePush(client, prepared) : prepared, printer);
             return deploy(client, built, printer).number();
         } catch (ClusterException | CommandException refused) {
@@ -265,8 +266,8 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand, G
             throws CommandException, ClusterException, InterruptedException {
         try {
             if (isUpWithoutFiles() && !input.projectName(context).equals(Optional.of(stack))) {
-                throw CommandException.error("specify a Compose file (with --compose-file), or use --project\n"
-                        + projectHint());
+                throw CommandException.error(
+                        "specify a Compose file (with --compose-file), or use --project\n" + projectHint());
             }
             return input.prepare(context, connection, stack, allowPending || wait.detach, message, settings);
         } catch (CommandException | ClusterException refused) {

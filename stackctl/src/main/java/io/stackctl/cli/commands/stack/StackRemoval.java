@@ -39,6 +39,7 @@ record StackRemoval(CommandContext context, List<String> stacks, LockOption lock
 
     /** Holds the lock only until the removal is accepted, because a new deploy can run while the old stack is being removed. */
     private RemoveStacksReply remove(ClusterClient client) throws Exception {
+        client.markStart(stacks.getFirst());
         var printer = waitOptions.printer(context, stacks.getFirst());
         try (var lock = lockOption.acquire(
                 context,
@@ -58,8 +59,8 @@ record StackRemoval(CommandContext context, List<String> stacks, LockOption lock
     private void printNotFound(ClusterClient client, String stack) throws Exception {
         context.printNotice("Nothing found in stack: " + stack + StackNames.didYouMean(client, stack));
         LocalProject.expand(context, client, stack)
-                .ifPresent(service ->
-                        context.printNotice("To remove the project's service, run: " + context.onSameCluster("stackctl service rm " + service)));
+                .ifPresent(service -> context.printNotice("To remove the project's service, run: "
+                        + context.onSameCluster("stackctl service rm " + service)));
     }
 
     private void printRemoved(RemoveStacksReply removed, String stack) {
