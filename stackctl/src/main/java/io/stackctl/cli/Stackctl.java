@@ -5,6 +5,7 @@ import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.framework.ExitCode;
 import io.stackctl.cli.framework.Help;
+import io.stackctl.cli.framework.Interruption;
 import io.stackctl.cli.framework.ProjectCommand;
 import io.stackctl.cli.framework.TemplateOutput;
 import io.stackctl.cli.translation.ComposeLine;
@@ -61,6 +62,7 @@ public final class Stackctl implements Callable<Integer> {
     }
 
     public static void main(String[] arguments) throws IOException {
+        Interruption.install();
         var context = CommandContext.ofProcess();
         Thread.currentThread().setUncaughtExceptionHandler((_, bug) -> {
             var trace = new StringWriter();
@@ -71,6 +73,7 @@ public final class Stackctl implements Callable<Integer> {
         var training = System.getProperty(TrainingRun.PROPERTY);
         int code = training == null ? run(context, arguments) : TrainingRun.run(context, Path.of(training));
         context.terminal().flush();
+        Interruption.finish();
         if (training == null && !System.getenv().containsKey(JAVA_OPTIONS)) {
             halt(code);
         }
@@ -101,7 +104,7 @@ public final class Stackctl implements Callable<Integer> {
         var context =
                 TemplateOutput.withRelaxedEscaping(original.withArguments(List.of(arguments)), List.of(arguments));
         context.globals().onCommandLine(() -> TypedCommand.parse(context, arguments));
-var indexFile = System.getProperty(FastParser.PROPERTY);
+        var indexFile = System.getProperty(FastParser.PROPERTY);
         try {
             var command = indexFile == null
                     ? Optional.<Callable<?>>empty()
@@ -181,6 +184,7 @@ var indexFile = System.getProperty(FastParser.PROPERTY);
 
     /** Prints the failure and returns the exit code. */
     private static int report(CommandContext context, Exception failure) {
+        Interruption.holdIfInterrupted();
         var report = ErrorReport.of(failure);
         if (failure instanceof CommandException command && command.colored()) {
             context.printColoredNotice(report.text());

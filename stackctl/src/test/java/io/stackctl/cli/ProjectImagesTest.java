@@ -46,6 +46,8 @@ class ProjectImagesTest {
                 test ! -f broken || exit 3
                 for word; do case $word in --tag=stackctl.invalid/*) grep -c 'buildx build' calls > "${word##*:}" ;; esac; done ;;
               "image inspect -- stackctl.invalid/"*) printf '[{"Id": "sha256:%s"}]' "$(cat "${4##*:}")" ;;
+              "image inspect -- demo-base:latest")
+                if test -s moves; then sed -i 1d moves; echo '[{"Id": "sha256:other"}]'; else echo '[{"Id": "sha256:1"}]'; fi ;;
               "image inspect"*)
                 for id; do :; done
                 case $id in sha256:*) ;; *) id=sha256:tagged ;; esac
@@ -299,6 +301,30 @@ class ProjectImagesTest {
                 """);
 
         assertThat(builds()).hasSize(3);
+    }
+
+    @Test
+    void aBuildIsRepeatedIfAnotherJobMovesTheNameOfItsBaseImage() throws IOException {
+        Files.writeString(directory.resolve("web.Dockerfile"), "ARG STACK=demo\nFROM \\\n ${STACK}-base\n");
+        var compose = """
+                services:
+                  base: {build: .}
+                  unrelated: {build: {context: ., target: other}, depends_on: [base]}
+                  web: {build: {context: ., dockerfile: web.Dockerfile}, depends_on: [base]}
+                """;
+        Files.writeString(directory.resolve("moves"), "once\n");
+
+        var repeated = run("diff", compose);
+        assertThat(repeated.code()).as(repeated.err()).isZero();
+        assertThat(builds()).hasSize(4);
+        assertThat(calls("image tag -- sha256:1 demo-base:latest")).hasSize(2);
+        assertThat(calls("image save")).contains("image save -- sha256:4").doesNotContain("image save -- sha256:3");
+
+        Files.writeString(directory.resolve("calls"), "");
+        Files.writeString(directory.resolve("moves"), "again\n".repeat(3));
+        var failed = run("diff", compose);
+        assertThat(failed.code()).isEqualTo(1);
+        assertThat(failed.err()).contains("another process gave the name demo-base:latest", "run the command again");
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.stackctl.cli.build;
 
 import io.stackctl.cli.framework.Interruption;
 import io.stackctl.cli.image.LocalEngine;
+import io.stackctl.compose.model.ImageReference;
 import io.stackctl.wire.ImageConfig;
 import java.io.IOException;
 import java.time.Duration;
@@ -46,11 +47,20 @@ final class BuiltImages implements AutoCloseable {
 
     /** Records that this command built the image {@code id} for the local name {@code name}. */
     void add(String name, String id) {
-        idsByName.put(name, id);
+        idsByName.put(withTag(name), id);
+    }
+
+    Map<String, String> idsByName() {
+        return Map.copyOf(idsByName);
     }
 
     Optional<String> id(String name) {
-        return Optional.ofNullable(idsByName.get(name));
+        return Optional.ofNullable(idsByName.get(withTag(name)));
+    }
+
+    /** An entry of {@code tags} may omit {@code latest}. */
+    static String withTag(String name) {
+        return ImageReference.parse(name).map(ImageReference::withTag).orElse(name);
     }
 
     /**

@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,7 @@ import tools.jackson.databind.json.JsonMapper;
 final class DockerBuilder {
     private static final Pattern PUSHED_DIGEST = Pattern.compile("digest: (sha256:[0-9a-f]{64})");
     private static final Pattern ENGINE_DRIVER = Pattern.compile("(?m)^Driver:\\s+docker\\s*$");
+    private static final int MAX_BUILD_ATTEMPTS = 3;
 
     private final CommandContext context;
     private final ComposeFile file;
@@ -122,7 +124,8 @@ final class DockerBuilder {
                 names.addAll(target.build().tags());
             }
             try {
-                images.add(names.getFirst(), load(target, inputs(target, platform), names));
+                var id = load(target, inputs(target, platform), names);
+                names.forEach(name -> images.add(name, id));
             } catch (IOException problem) {
                 throw failure(target, "build", problem.getMessage());
             }
@@ -150,13 +153,50 @@ final class DockerBuilder {
         var options = new ArrayList<>(buildx ? List.of("--load") : List.<String>of());
         names.forEach(name -> options.add("--tag=" + name));
         options.add("--tag=" + privateName);
-        build(target, inputs, options);
+        buildOnOwnImages(target, inputs, options, names);
         var id = engine.inspect(privateName).path("Id").asString("");
         if (id.isEmpty()) {
             throw new IOException("docker did not report an image ID");
         }
         finished.add(new Finished(inputs, id, target.image()));
         return id;
+    }
+
+    /**
+     * A Dockerfile can name an image that this command has built, and the builder looks that name up by itself. The build is repeated
+     * if another process has moved such a name in the meantime.
+     */
+    private void buildOnOwnImages(BuildTarget target, Inputs inputs, List<String> options, List<String> ownNames)
+            throws CommandException, IOException, InterruptedException {
+        var bases = new TreeMap<>(images.idsByName());
+        ownNames.forEach(name -> bases.remove(BuiltImages.withTag(name)));
+        if (!bases.isEmpty()) {
+            bases.keySet().retainAll(DockerfileImages.mayUse(target.build(), bases.keySet()));
+        }
+        for (int attempt = 1; ; attempt++) {
+            for (var base : bases.entrySet()) {
+                engine.tag(base.getValue(), base.getKey());
+            }
+            build(target, inputs, options);
+            var moved = firstMoved(bases);
+            if (moved.isEmpty()) {
+                return;
+            }
+            var reason = "another process gave the name " + moved.get() + " to a different image during the build";
+            if (attempt == MAX_BUILD_ATTEMPTS) {
+                throw failure(target, "build", reason + "; run the command again");
+            }
+            printNotice("Image " + target.image() + " is built again, because " + reason);
+        }
+    }
+
+    private Optional<String> firstMoved(Map<String, String> idsByName) throws IOException, InterruptedException {
+        for (var image : idsByName.entrySet()) {
+            if (!engine.inspect(image.getKey()).path("Id").asString("").equals(image.getValue())) {
+                return Optional.of(image.getKey());
+            }
+        }
+        return Optional.empty();
     }
 
     /** A build is not reused if a dependency was built after it, because the Dockerfile may name that image in {@code FROM}. */
@@ -342,10 +382,11 @@ final class DockerBuilder {
         } catch (IOException _) {
             throw failure(target, verb, "cannot run docker; install the Docker CLI on this host" + remoteEngineHint());
         }
-        try (var _ = new Interruption(process::destroy)) {
+        try {
             var output = new BuildOutput(context, quiet);
             var tail = output.read(process.getInputStream());
             int code = process.waitFor();
+            Interruption.holdIfInterrupted();
             if (code != 0) {
                 throw failure(
                         target, verb, "docker exited with code " + code + output.explainFailure() + remoteEngineHint());

@@ -13,14 +13,15 @@ import java.util.concurrent.TimeoutException;
 
 /**
  * Puts the user's terminal in raw mode for a remote process: every key, including Ctrl-C, is forwarded immediately, and
- * local echo is off. The terminal is restored on close, or by a shutdown hook if the CLI is terminated.
+ * local echo is off. The terminal is restored on close, or if the CLI is terminated.
  */
 public final class RawTerminal implements AutoCloseable {
     private final String savedSettings;
-    private final Thread shutdownHook = new Thread(this::restore, "terminal");
+    private final Interruption interruption;
 
     private RawTerminal(String savedSettings) {
         this.savedSettings = savedSettings;
+        this.interruption = new Interruption(this::restore);
     }
 
     /** Returns empty if there is no terminal. */
@@ -30,7 +31,6 @@ public final class RawTerminal implements AutoCloseable {
             return Optional.empty();
         }
         var raw = new RawTerminal(savedSettings.get());
-        Runtime.getRuntime().addShutdownHook(raw.shutdownHook);
         if (stty(Limits.TERMINAL_MODE_TIMEOUT, "raw", "-echo").isEmpty()) {
             raw.close();
             return Optional.empty();
@@ -58,11 +58,7 @@ public final class RawTerminal implements AutoCloseable {
     @Override
     public void close() {
         restore();
-        try {
-            Runtime.getRuntime().removeShutdownHook(shutdownHook);
-        } catch (IllegalStateException shuttingDown) {
-            // The JVM is already shutting down, so the hook runs anyway.
-        }
+        interruption.close();
     }
 
     /** Returns the output of {@code stty}; empty if there is no terminal or no {@code stty}. */

@@ -30,6 +30,7 @@ public final class Program {
     private Optional<InputStream> input = Optional.empty();
     private Optional<OutputStream> errorSink = Optional.empty();
     private boolean stopsGracefully;
+    private ChildProcesses.Lifetime lifetime = ChildProcesses.Lifetime.WORK;
 
     /** {@code errors} is the beginning of the standard error. */
     public record Result(int code, BoundedOutput output, String errors) {}
@@ -92,13 +93,19 @@ public final class Program {
         return this;
     }
 
+    /** Decides when an interrupted command stops the child. By default, it does so at once. */
+    public Program lifetime(ChildProcesses.Lifetime other) {
+        lifetime = other;
+        return this;
+    }
+
     /** Starts the child without limits. The caller reads its pipes and ends it. */
     public Process start() throws IOException {
         String certificate = environment().get(CERTIFICATE_VARIABLE);
         if (certificate != null && !new File(certificate).exists()) {
             environment().remove(CERTIFICATE_VARIABLE);
         }
-        Process process = builder.start();
+        Process process = ChildProcesses.start(builder::start, lifetime);
         if (input.isPresent()) {
             InputStream source = input.get();
             Thread.ofPlatform().daemon().name("program-input").start(() -> feed(source, process));

@@ -2,6 +2,7 @@ package io.stackctl.cli.client.connection;
 
 import io.stackctl.cli.client.connection.ClusterException.Reason;
 import io.stackctl.wire.process.BoundedOutput;
+import io.stackctl.wire.process.ChildProcesses;
 import io.stackctl.wire.process.Program;
 import java.io.IOException;
 import java.io.InputStream;
@@ -91,7 +92,9 @@ public final class SshConnection implements AutoCloseable {
     }
 
     private SshProcess startSsh() throws ClusterException, IOException, InterruptedException {
-        var process = new Program(command).start();
+        var process = new Program(command)
+                .lifetime(ChildProcesses.Lifetime.CONNECTION)
+                .start();
         synchronized (this) {
             processes.add(process);
         }

@@ -8,6 +8,7 @@ import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.framework.FileErrors;
 import io.stackctl.wire.PastedSecrets;
+import io.stackctl.wire.process.ChildProcesses;
 import io.stackctl.wire.process.Program;
 import io.stackctl.wire.retry.Deadline;
 import java.io.IOException;
@@ -58,6 +59,7 @@ final class DaemonStart {
             }
             long logOffset = Files.size(log);
             var process = new Program(command(program))
+                    .lifetime(ChildProcesses.Lifetime.DAEMON)
                     .input("")
                     .allOutput(Redirect.appendTo(log.toFile()))
                     .start();
