@@ -31,9 +31,11 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The choice and the retention of backups while the clocks of the leader and of a volume's node are wrong. */
+@Tag("slow")
 class WrongClocksTest {
     private static final Instant START = Instant.parse("2027-03-10T03:00:00Z");
     private static final Duration INTERVAL = Duration.ofHours(12);

@@ -6,12 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import io.stackctl.cli.framework.CommandContext;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the usage errors say about the commands and flags of Compose 5.5. */
+@Tag("slow")
 class ComposeAdviceTest {
     private static final String ADVICE = "(?s).*(Write instead:|Leave this step out|Compose's |Here, ).*";
 

@@ -44,12 +44,14 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code up -d --project} for a deploy that takes its services from version 1 to version 2. */
+@Tag("slow")
 class DetachedUpTest {
     private static final Progress ROLLING = new Progress.Rolling(
             Progress.Direction.FORWARD, START, new CreationOrder(new Revision(100), 0), Optional.empty(), 2);

@@ -7,10 +7,12 @@ import io.stackctl.fixtures.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Keeps the benchmarks' simulated nodes and API client working with the daemon. */
+@Tag("slow")
 class SimulatedFleetTest {
     @Test
     void simulatedNodesRunAndUpdateTheTasksOfTheScaleBenchmark(@TempDir Path root) throws Exception {

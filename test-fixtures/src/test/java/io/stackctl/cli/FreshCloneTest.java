@@ -18,12 +18,14 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Deploys a project from a directory that has files that Git ignores, and from clones that lack them. */
+@Tag("slow")
 class FreshCloneTest {
     private static final String UPLOAD = "'./certs:/certs:ro'";
     private static final String SYNC = "{type: bind, source: ./certs, target: /certs, x-bind: sync}";

@@ -14,10 +14,12 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The gate between the real CLI and a real manager, with one hazard as the example. */
+@Tag("slow")
 class HazardGateTest {
     private static final String TOKEN = "detach:shop_data";
     private static final String FILE = """

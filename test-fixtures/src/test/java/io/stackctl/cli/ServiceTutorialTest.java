@@ -9,10 +9,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Follows Docker's swarm mode tutorial command by command, and tests manual changes to a stack's services. */
+@Tag("slow")
 class ServiceTutorialTest {
     private static final Duration LIMIT = Duration.ofMinutes(2);
 

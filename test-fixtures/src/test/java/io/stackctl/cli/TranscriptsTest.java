@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
  * of wording shows in review. {@code -Dgolden.update=true} regenerates them.
  */
 @Timeout(60)
+@Tag("slow")
 class TranscriptsTest {
     private static final Path TRANSCRIPTS = Path.of("src", "test", "resources", "transcripts");
     private static final String PAUSE = "--on-failure=pause";

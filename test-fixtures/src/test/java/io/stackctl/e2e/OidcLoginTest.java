@@ -71,6 +71,7 @@ class OidcLoginTest {
     }
 
     @Test
+    @Tag("slow")
     void aJobSkipsHostsThatAreDownOrInAnotherCluster() throws Exception {
         try (var issuer = new LoopbackIssuer();
                 var manager = new LocalDaemon(root, "m1");
@@ -89,6 +90,7 @@ class OidcLoginTest {
     }
 
     @Test
+    @Tag("slow")
     void aJobGetsTheRightsOfItsRuleUntilTheRuleIsRemoved() throws Exception {
         try (var issuer = new LoopbackIssuer();
                 var manager = new LocalDaemon(root, "m1")) {
@@ -146,6 +148,7 @@ class OidcLoginTest {
     }
 
     @Test
+    @Tag("slow")
     void aRuleWithoutEventAndWorkflowIsReportedAndOneWithThemIsEnforced() throws Exception {
         try (var issuer = new LoopbackIssuer();
                 var manager = new LocalDaemon(root, "m1")) {
@@ -242,6 +245,7 @@ class OidcLoginTest {
     }
 
     @Test
+    @Tag("slow")
     void anInvalidRuleIsRefusedBeforeConnecting() {
         var valid = "--provider github --repository-id 42 --role deploy --stack shop";
         Map.of(
@@ -292,6 +296,7 @@ class OidcLoginTest {
     }
 
     @Test
+    @Tag("slow")
     void aLoginAtAWorkerAsksForAManager() {
         try (var manager = new LocalDaemon(root, "m1");
                 var worker = new LocalDaemon(root, "w1")) {

@@ -34,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * A client that follows logs receives each line once, despite failures of the node, the manager or their connections.
  */
+@Tag("slow")
 class FollowedLogsTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
@@ -171,7 +172,6 @@ class FollowedLogsTest {
     }
 
     @Test
-    @Tag("slow")
     void aNodeThatIsLostBeforeItRespondsIsReported() throws Exception {
         write("one");
         cluster.engine().hold(FakeRuntime.Verb.LOGS);

@@ -23,10 +23,12 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An agent sends the results of its checks to managers that can store them. */
+@Tag("slow")
 class ConditionReportTest {
     private final FakeManager manager = new FakeManager();
     private final WorkerFixture bench;

@@ -12,10 +12,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks what is on a node's disk once the node has confirmed a revision. */
+@Tag("slow")
 class DesiredStateApplierTest {
     private final List<Revision> confirmed = new CopyOnWriteArrayList<>();
     private final Path file;

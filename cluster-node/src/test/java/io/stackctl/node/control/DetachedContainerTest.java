@@ -30,9 +30,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Requests that remove a network arrive before the node's report that its standalone container is gone. */
+@Tag("slow")
 final class DetachedContainerTest {
     private static final String NETWORK = "demo_back";
 

@@ -20,11 +20,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks which deploys query an agent about its ports. The agent in this test never responds. */
+@Tag("slow")
 final class HostPortQueryTest {
     private final List<ManagerMessage> received = new CopyOnWriteArrayList<>();
 

@@ -24,9 +24,11 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks ports on a node where every port is in use. */
+@Tag("slow")
 final class PortCheckTest {
     private final AtomicInteger queries = new AtomicInteger();
     private final HostSurvey survey = new HostSurvey(this::respond);

@@ -26,6 +26,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A release whose file sets no failure action is rolled back, as far as that can hurt no data. */
+@Tag("slow")
 class DefaultRollbackTest {
     private static final OperatorCommand ROLLBACK = new OperatorCommand.Rollback("a", 0);
     private static final String AFTER_DB = " depends_on=db condition=HEALTHY";

@@ -33,6 +33,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -40,6 +41,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Loses a node at a random moment of a release. The seed also chooses the mode, the order and the direction. */
+@Tag("slow")
 class LostNodeReleaseTest {
     private static final Duration DETECTION = Duration.ofSeconds(5);
     private static final Duration DEADLINE = Duration.ofMinutes(2);

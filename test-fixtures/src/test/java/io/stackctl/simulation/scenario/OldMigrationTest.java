@@ -22,11 +22,13 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A rollback succeeds although the old migration refuses the newer schema. */
+@Tag("slow")
 class OldMigrationTest {
     enum Shape {
         PROJECT_SERVICE(" one-shot", " lifecycle"),

@@ -24,10 +24,12 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Compares the spread after an update and its rollback with that of a first deploy, under generated settings. */
+@Tag("slow")
 class UpdateSpreadTest {
     private static final int NODES = 4;
     private static final int ROOM = 1000;

@@ -19,10 +19,12 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real guards and signals. A directory stands in for procfs, so that the test sets the uptime and the cgroups. */
+@Tag("slow")
 class LeaseGuardsTest {
     private static final String CONTAINER = "a".repeat(64);
     private static final String OTHER_CONTAINER = "b".repeat(64);

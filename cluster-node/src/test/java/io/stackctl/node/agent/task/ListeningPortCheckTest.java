@@ -30,12 +30,14 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** When a task without a health check counts as running. */
+@Tag("slow")
 class ListeningPortCheckTest {
     private static final Optional<OpenPorts> NOTHING = Optional.of(new OpenPorts(Set.of(), Set.of()));
     private static final Optional<OpenPorts> WEB = Optional.of(new OpenPorts(Set.of(80), Set.of()));

@@ -25,9 +25,11 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Sets the wall clock of an idle leader, which has a job for 03:00 every day. */
+@Tag("slow")
 class ClockStepTest {
     private static final Duration LIMIT = Duration.ofSeconds(20);
 

@@ -31,11 +31,13 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(300)
+@Tag("slow")
 final class DnsServerTest {
     private static final InetAddress GATEWAY = InetAddress.ofLiteral("127.0.0.1");
     private static final InetAddress OTHER_GATEWAY = InetAddress.ofLiteral("127.0.0.2");

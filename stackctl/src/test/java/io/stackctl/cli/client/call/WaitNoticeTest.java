@@ -18,9 +18,11 @@ import io.stackctl.wire.proto.ListStacksRequest;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("slow")
 class WaitNoticeTest {
     /** Holds a call until the client has polled twice, so that its first poll is complete. */
     private static final class SlowManager extends ControlGrpc.ControlImplBase {

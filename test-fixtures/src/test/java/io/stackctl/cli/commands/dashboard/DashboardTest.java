@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class DashboardTest {
     private static final int LIMIT = (int) Duration.ofMinutes(1).toMillis();
 
@@ -159,7 +160,6 @@ class DashboardTest {
     }
 
     @Test
-    @Tag("slow")
     void noActionAppliesToAStackThatHasChangedSinceItWasSeen() throws Exception {
         String seen = dashboard.seen();
         dashboard.deploy("demo", """
@@ -187,7 +187,6 @@ class DashboardTest {
     }
 
     @Test
-    @Tag("slow")
     void aStackThatWasRemovedAndDeployedAgainIsNotTheOneThatWasSeen() throws Exception {
         String seen = dashboard.seen();
         dashboard.good("rm", "demo");

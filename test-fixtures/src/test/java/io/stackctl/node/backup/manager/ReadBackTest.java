@@ -20,10 +20,12 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The scheduled read-back, with a real scheduler and restic. */
+@Tag("slow")
 class ReadBackTest {
     private static final BackupStatus.Subject CHECK = BackupStatus.Subject.of(BackupStatus.Kind.CHECK);
 
