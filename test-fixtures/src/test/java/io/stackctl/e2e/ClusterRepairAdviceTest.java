@@ -122,6 +122,7 @@ class ClusterRepairAdviceTest {
     void nodesThatJoinAgainWithEmptiedDirectoriesRemoveOnlyTheirOwnFormerTables() {
         deployWeb("1");
         for (Member worker : cluster.workers()) {
+            worker.host().run("nft list tables | grep stackctl- > " + formerTables(worker));
             worker.daemon().kill();
             worker.host().run("rm -r %s/*".formatted(data(worker)));
             // The table of another daemon on this host, whose bridge exists.
@@ -136,12 +137,10 @@ class ClusterRepairAdviceTest {
             cluster.join(manager, worker);
         }
         cluster.awaitWhole();
-        deployWeb("2");
 
-        assertThatEveryNodeServes();
         for (Member worker : cluster.workers()) {
             worker.host().run("nft delete table ip stackctl-other");
-            worker.host().run("test $(nft list tables ip | grep stackctl- | grep -vc -e -gate) = 1");
+            worker.host().run("! nft list tables | grep -Fx -f " + formerTables(worker));
             var advice =
                     Pattern.compile("docker rm -f .* label=(\\S+)=(\\S+)\\)").matcher(logOf(worker));
             assertThat(advice.find()).isTrue();
@@ -154,6 +153,7 @@ class ClusterRepairAdviceTest {
             former.forEach(container ->
                     engine.removeContainerCmd(container.getId()).withForce(true).exec());
         }
+        deployWeb("2");
         assertThatEveryNodeServes();
     }
 
@@ -206,6 +206,10 @@ class ClusterRepairAdviceTest {
 
     private static String logOf(Member member) {
         return contentOf(member.log().toFile());
+    }
+
+    private static Path formerTables(Member member) {
+        return member.host().directory().resolve("former-tables");
     }
 
     private static Path data(Member member) {

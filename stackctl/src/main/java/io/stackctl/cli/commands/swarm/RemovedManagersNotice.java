@@ -14,6 +14,7 @@ final class RemovedManagersNotice {
         context.printNotice("Removed from the cluster: " + String.join(", ", names)
                 + ". These nodes still consider themselves managers. On each of them, empty the data directory "
                 + "(/var/lib/stackctl by default) before its daemon starts again, or run \"stackctl swarm leave --force\" "
-                + "immediately if the daemon is running. Then join it again.");
+                + "immediately if the daemon is running. Stop and remove its containers that have the label io.stackctl.node. "
+                + "Then join it again.");
     }
 }
