@@ -14,11 +14,13 @@ import java.util.TreeSet;
 final class ServiceWarnings {
     private ServiceWarnings() {}
 
-    /** Names only new services, so that a deliberate choice is not questioned in every deploy. */
+    /** Names only the services that are new in the project, so that a deliberate choice is not questioned in every deploy. */
     static List<String> missingRestartPolicies(PlanDraft draft) {
         var names = new TreeSet<String>();
         for (PlannedService service : draft.planned) {
-            if (service.isNew() && mayBeServerWithoutRestarts(service.spec())) {
+            boolean isNewInProject =
+                    service.liveSpec().filter(ProjectLifecycle::applies).isEmpty();
+            if (isNewInProject && mayBeServerWithoutRestarts(service.spec())) {
                 names.add(service.spec().name());
             }
         }

@@ -22,6 +22,14 @@ class RestartWarningTest {
     }
 
     @Test
+    void aServiceThatLosesItsRestartsByBecomingPartOfAProjectIsNamed() {
+        steps.deploy("web good:1");
+
+        assertThat(warnings("web good:1 lifecycle no-restart"))
+                .anyMatch(warning -> warning.startsWith("a crash leaves a_web stopped"));
+    }
+
+    @Test
     void anAwaitedMigrationAndAnExplicitPolicyNeedNoWarning() {
         assertThat(warnings(
                         "migrate good:1 lifecycle one-shot",
