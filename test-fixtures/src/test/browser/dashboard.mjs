@@ -329,6 +329,8 @@ async function stackScenario() {
   await see(/^for \d+ s$/, problem('fake'));
   await see('stackctl node rm fake', problem('fake'));
   await see('stackctl node add --replace fake HOST', problem('fake').locator('code'));
+  await see('cannot be placed', problem('shop_api'));
+  assert.equal(await button('Roll back', problem('shop_api')).count(), 0, 'a release is not to blame for a lost node');
   await ask('restart a service');
   await see('force update', problem('demo_web'));
   await ask('let time pass');

@@ -12,6 +12,7 @@ import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.Task;
 import io.stackctl.inspect.Fields;
 import io.stackctl.release.AcceptedRevisions;
+import io.stackctl.release.Scaling;
 import io.stackctl.report.ServiceState;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.template.Value;
@@ -73,18 +74,22 @@ final class LastUpdate {
                         .map(undone -> new Update(task.spec(), Optional.of(service.spec()), undone)));
     }
 
-    /** The release that gave the service its version, if the service has been scaled or restarted since. */
+    /** The release that gave the service its version, if the service has been scaled since. */
     private Optional<Update> releaseBeforeScaling(ServiceState service, List<Stack> stacks)
             throws ClusterException, InterruptedException {
         Stack stack = stacks.stream()
                 .filter(candidate -> service.service().stack().equals(Optional.of(candidate.id())))
                 .findFirst()
                 .orElse(null);
-        if (stack == null) {
+        boolean wasScaled = service.previousSpec()
+                .filter(previous -> Scaling.only(previous, service.spec()))
+                .isPresent();
+        if (stack == null || !wasScaled) {
             return Optional.empty();
         }
+        var specs = client.tasks(Optional.empty(), List.of(service.name())).specs();
         Optional<StackRevision> release =
-                UndoScope.releaseOf(service, stack).filter(revision -> !revision.awaitsPreDeploy());
+                UndoScope.releaseOf(service, stack, specs).filter(revision -> !revision.awaitsPreDeploy());
         Optional<SpecKey> key = release.flatMap(
                         revision -> revision.specOf(service.service().id()))
                 .filter(released -> !released.equals(service.service().spec()));

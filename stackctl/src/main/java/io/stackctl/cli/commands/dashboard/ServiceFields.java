@@ -64,7 +64,7 @@ final class ServiceFields {
                         "schedule",
                         new Fields().put("cron", Value.of(schedule.cron())).put("zone", Value.of(schedule.zone()))));
         service.service().due().ifPresent(due -> fields.put("due", JsonValues.time(due.at())));
-        UndoScope undo = UndoScope.of(service, stack);
+        UndoScope undo = UndoScope.of(service, stack, tasks.specs());
         return fields.put("stack", Value.of(service.stackName().orElse("")))
                 .put("changed", JsonValues.time(service.service().updatedAt()))
                 .put("short", Value.of(service.shortName()))

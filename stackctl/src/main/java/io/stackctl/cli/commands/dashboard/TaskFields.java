@@ -112,6 +112,11 @@ final class TaskFields {
                 .isPresent();
     }
 
+    /** The specs of the listed tasks. */
+    Map<SpecKey, ServiceSpec> specs() {
+        return response.specs();
+    }
+
     /** Falls back to the service's current spec if the response does not list the task's spec separately. */
     String image(ServiceState service, Task task) {
         return Cells.withoutDigestIfTagged(response.specs()

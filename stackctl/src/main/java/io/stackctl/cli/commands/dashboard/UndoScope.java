@@ -1,6 +1,7 @@
 package io.stackctl.cli.commands.dashboard;
 
 import io.stackctl.cluster.Service;
+import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.release.AcceptedRevisions;
@@ -8,7 +9,9 @@ import io.stackctl.release.Rollbacks;
 import io.stackctl.release.Scaling;
 import io.stackctl.report.ServiceState;
 import io.stackctl.spec.ServiceSpec;
+import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** What the Roll back button of a service undoes. The services of one deploy are rolled back together. */
 enum UndoScope {
@@ -20,8 +23,8 @@ enum UndoScope {
     /** The service's last update. */
     SERVICE;
 
-    /** {@code stack} is empty for a standalone service. */
-    static UndoScope of(ServiceState state, Optional<Stack> stack) {
+    /** {@code stack} is empty for a standalone service. {@code specs} are those of the listed tasks. */
+    static UndoScope of(ServiceState state, Optional<Stack> stack, Map<SpecKey, ServiceSpec> specs) {
         Service service = state.service();
         if (service.preDeploy()
                 || service.progress().isUnfinishedRollback()
@@ -30,19 +33,21 @@ enum UndoScope {
         }
         Optional<StackRevision> source = stack.filter(
                         found -> AcceptedRevisions.rollbackTarget(found).isPresent())
-                .flatMap(found -> releaseOf(state, found));
+                .flatMap(found -> releaseOf(state, found, specs));
         if (source.isPresent()) {
             return Rollbacks.isUnfinished(source.get()) ? RELEASE : REVISION;
         }
         // Scaling is undone by scaling.
-        boolean updated = state.previousSpec()
-                .filter(previous -> !Scaling.only(previous, state.spec()))
+        boolean updated = service.previous()
+                .filter(version -> Optional.ofNullable(specs.get(new SpecKey(service.id(), version)))
+                        .filter(previous -> Scaling.only(previous, state.spec()))
+                        .isEmpty())
                 .isPresent();
         return updated ? SERVICE : NONE;
     }
 
     /** The stack's current revision, if it changed the service and nobody has updated the service since. */
-    static Optional<StackRevision> releaseOf(ServiceState state, Stack stack) {
+    static Optional<StackRevision> releaseOf(ServiceState state, Stack stack, Map<SpecKey, ServiceSpec> specs) {
         Service service = state.service();
         var before = AcceptedRevisions.rollbackTarget(stack).flatMap(target -> target.specOf(service.id()));
         return stack.current()
@@ -52,14 +57,13 @@ enum UndoScope {
                         || (current.result() == StackRevision.Result.SETTLED
                                 && current.restores().isEmpty()
                                 && current.specOf(service.id())
-                                        .filter(key -> key.equals(service.spec()) || wasOnlyScaledOrRestarted(state))
+                                        .filter(key -> key.equals(service.spec())
+                                                || wasOnlyScaledOrRestarted(specs.get(key), state.spec()))
                                         .isPresent()));
     }
 
-    private static boolean wasOnlyScaledOrRestarted(ServiceState state) {
-        ServiceSpec spec = state.spec();
-        return state.previousSpec()
-                .filter(previous -> Scaling.only(previous.withForceUpdate(spec.forceUpdate()), spec))
-                .isPresent();
+    /** {@code released} is null if no listed task has that spec. */
+    private static boolean wasOnlyScaledOrRestarted(@Nullable ServiceSpec released, ServiceSpec current) {
+        return released != null && Scaling.only(released.withForceUpdate(current.forceUpdate()), current);
     }
 }

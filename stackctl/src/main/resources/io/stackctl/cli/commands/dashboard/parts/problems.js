@@ -90,8 +90,10 @@ export function remedies(service, stack) {
   if (level === 'held') return [resume(service, stack), ...rollback];
   if (code === 'ROLLBACK_FAILED') return [resume(service, stack)];
   if (undoesOnlyRestart(service)) return service.rollout === 'paused' ? [resume(service, stack)] : [];
-  // A release can fail after it has converged. Otherwise, only an unfinished rollout suggests that the previous version is better.
-  const suspect = service.undo === 'revision' || ['updating', 'paused'].includes(service.rollout);
+  // A release can crash after it has converged, but is not to blame for a lack of nodes.
+  // Otherwise, only an unfinished rollout suggests that the previous version is better.
+  const crashedLate = service.undo === 'revision' && code !== 'CANNOT_BE_PLACED';
+  const suspect = crashedLate || ['updating', 'paused'].includes(service.rollout);
   return needsAttention(service) && suspect ? rollback : [];
 }
 
