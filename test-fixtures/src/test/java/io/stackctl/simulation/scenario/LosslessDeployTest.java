@@ -76,7 +76,10 @@ class LosslessDeployTest {
     void aChangeBetweenStackAndProjectIsNoLossBecauseItIsAlwaysExplicit() {
         String file = "services: {web: {image: good}, db: {image: good, restart: always}}";
         cluster.deploy(stack(file));
-        assertThat(lossless(project(file)).warnings()).isEmpty();
+        assertThat(lossless(project(file)).warnings())
+                .singleElement()
+                .asString()
+                .startsWith("a crash leaves shop_web stopped");
 
         cluster.deploy(project(file));
         assertThat(lossless(stack(file)).warnings()).isEmpty();
