@@ -73,16 +73,11 @@ missing_tools() {
 install_tools_with_apt() {
   [ "$(id -u)" = 0 ] && [ "$(uname -s)" = Linux ] && has_program apt-get || return 0
   find_java_home javac || package_exists openjdk-25-jdk-headless || return 0
-  ensure_java javac install && ensure_maven
+  ensure_java javac install && install_maven
 }
 
-# Says why the build may have failed. Ubuntu 22.04 and RHEL 9 package a Maven that is too old for the protobuf plugin.
 explain_failed_build() {
-  ! explain_unsupported_system || return 0
-  case $(mvn -B -v 2>/dev/null) in
-    *'Apache Maven 3.'[0-7].*) echo "the build needs Maven 3.8 or newer; get it from https://maven.apache.org, and put it first on your PATH" ;;
-    *) echo "the build failed, so nothing was installed; see the errors above" ;;
-  esac
+  explain_unsupported_system || echo "the build failed, so nothing was installed; see the errors above"
 }
 
 # Sets JAVA_HOME, or names everything that is missing and fails.

@@ -28,7 +28,7 @@ jobs:
           distribution: temurin
           java-version: "25"
           cache: maven
-      - run: mvn --batch-mode --no-transfer-progress verify
+      - run: . bin/lib/debian-packages.sh && ensure_maven && mvn --batch-mode --no-transfer-progress verify
 
   ci:
     uses: ./.github/workflows/verify.yml

@@ -38,6 +38,11 @@ jobs:
           # The upgrade tests build earlier releases.
           fetch-depth: 0
           persist-credentials: false
+      - name: Install the library that Node.js needs
+        run: apt-get install -y -q --no-install-recommends libatomic1
+      - uses: actions/setup-node@v6
+        with:
+          node-version: "26"
       - uses: mamba-org/setup-micromamba@v3
         with:
           micromamba-version: 2.3.2-0

@@ -68,8 +68,36 @@ ensure_java() {
   export JAVA_HOME="$stackctl_java_home"
 }
 
-ensure_maven() {
+install_maven() {
   command -v mvn >/dev/null 2>&1 || install_packages "the build" maven
+}
+
+# ensure_maven: puts Maven 3.10 or newer on the PATH. Distributions have an older one, which then downloads it into ./target, with the user's
+# mirrors and proxies.
+ensure_maven() {
+  install_maven || return
+  case $(mvn -B -v 2>/dev/null) in *'Apache Maven 3.'[0-9].*) ;; *) return 0 ;; esac
+  maven_version=3.10.3
+  maven_home=$PWD/target/apache-maven-$maven_version
+  if [ ! -d "$maven_home" ]; then
+    echo "downloading Maven $maven_version for the build" >&2
+    rm -rf target/maven-download
+    { mkdir -p target/maven-download && (
+      cd target/maven-download &&
+        mvn -B -q --strict-checksums org.apache.maven.plugins:maven-dependency-plugin:3.11.0:unpack \
+          "-Dartifact=org.apache.maven:apache-maven:$maven_version:tar.gz:bin" -DoutputDirectory=. >&2 &&
+        mv "apache-maven-$maven_version" "$maven_home"
+    ); } || {
+      echo "the build needs Maven 3.10 or newer, and could not download it; get it from https://maven.apache.org, and put it first on your PATH" >&2
+      return 1
+    }
+  fi
+  PATH=$maven_home/bin:$PATH
+}
+
+# node_obstacle: prints what is missing if Node.js is absent or too old. Debian's package is too old, so no script installs it.
+node_obstacle() {
+  has_program npm && [ "$(node -p 'parseInt(process.versions.node)')" -ge 26 ] || echo "needs Node.js 26 or newer, with npm"
 }
 
 # packages_of_engine: the packages that bring dockerd, the docker command and what dockerd calls. The command is a package of its own in

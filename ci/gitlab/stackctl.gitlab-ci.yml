@@ -22,7 +22,7 @@
 #     --event merge_request_event --workflow .gitlab-ci.yml
 
 variables:
-  STACKCTL_IMAGE: maven:3.9.11-eclipse-temurin-25
+  STACKCTL_IMAGE: maven:3.10.0-eclipse-temurin-25
   STACKCTL_DOCKER_IMAGE: docker:28.5.1-dind
   # With --project in STACKCTL_OPTIONS, auto finds the files as Compose does, including the override file.
   # Otherwise it is the first of docker-compose.yml, compose.yaml, compose.yml and docker-compose.yaml that exists.
