@@ -27,31 +27,31 @@
     <maven.build.timestamp.format>yyyyMMdd-HHmmss-SSS</maven.build.timestamp.format>
     <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
 
-    <archunit.version>1.5.0</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
     <assertj.version>3.27.7</assertj.version>
-    <bouncycastle.version>1.86</bouncycastle.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <docker-java.version>3.7.1</docker-java.version>
-    <error-prone.version>2.50.0</error-prone.version>
-    <grpc.version>1.83.1</grpc.version>
-    <immutables.version>2.11.6</immutables.version>
-    <jackson.version>3.2.4</jackson.version>
-    <jackson2.version>2.20.1</jackson2.version>
+    <error-prone.version>2.54.0</error-prone.version>
+    <grpc.version>1.86.0</grpc.version>
+    <immutables.version>2.12.3</immutables.version>
+    <jackson.version>3.3.1</jackson.version>
+    <jackson2.version>2.23.1</jackson2.version>
     <prometheus.version>1.10.0</prometheus.version>
     <jraft.version>1.4.1</jraft.version>
-    <jspecify.version>1.0.0</jspecify.version>
+    <jspecify.version>1.0.1</jspecify.version>
     <json-schema-validator.version>3.0.9</json-schema-validator.version>
     <junit.version>5.14.4</junit.version>
-    <netty.version>4.2.18.Final</netty.version>
+    <netty.version>4.2.22.Final</netty.version>
     <java-diff-utils.version>4.18</java-diff-utils.version>
-    <nimbus-jose-jwt.version>10.10</nimbus-jose-jwt.version>
-    <re2j.version>1.8</re2j.version>
-    <nullaway.version>0.14.3</nullaway.version>
+    <nimbus-jose-jwt.version>10.11.2</nimbus-jose-jwt.version>
+    <re2j.version>1.9</re2j.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
     <picocli.version>4.7.7</picocli.version>
-    <preact.version>10.27.2</preact.version>
-    <protobuf.version>3.25.9</protobuf.version>
-    <record-builder.version>52</record-builder.version>
+    <preact.version>10.28.0</preact.version>
+    <protobuf.version>4.37.1</protobuf.version>
+    <record-builder.version>53</record-builder.version>
     <slf4j.version>2.0.20</slf4j.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
 
@@ -150,13 +150,13 @@
     <pluginManagement>
       <plugins>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-clean-plugin</artifactId><version>3.5.0</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-resources-plugin</artifactId><version>3.3.1</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-resources-plugin</artifactId><version>3.5.0</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId><version>3.5.1</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId><version>3.9.0</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId><version>3.11.0</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-shade-plugin</artifactId><version>3.6.2</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-install-plugin</artifactId><version>3.1.4</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-deploy-plugin</artifactId><version>3.1.4</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-site-plugin</artifactId><version>3.21.0</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-install-plugin</artifactId><version>3.2.0</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-deploy-plugin</artifactId><version>3.2.0</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-site-plugin</artifactId><version>3.22.0</version></plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-compiler-plugin</artifactId>
@@ -188,7 +188,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
           <configuration>
             <!-- Unit tests run each line only a few times, so the optimizing compiler costs more than it saves. -->
             <argLine>${stackctl.test.argLine} -XX:TieredStopAtLevel=1 -Djava.io.tmpdir=${unit.tmpdir}</argLine>
@@ -213,7 +213,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
           <configuration>
             <includes><include>**/*Test.java</include></includes>
             <environmentVariables>
@@ -236,11 +236,11 @@
             <execution><id>results</id><goals><goal>verify</goal></goals><configuration><failIfNoTests>true</failIfNoTests></configuration></execution>
           </executions>
         </plugin>
-        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.6.4</version></plugin>
+        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.8.1</version></plugin>
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
-          <version>3.11.0</version>
+          <version>3.12.0</version>
           <configuration>
             <java>
               <includes><include>src/main/java/**/*.java</include><include>src/test/java/**/*.java</include></includes>
@@ -255,7 +255,7 @@
           <!-- Writes the build information into the launcher jar, where io.stackctl.wire.Build reads it. -->
           <groupId>io.github.git-commit-id</groupId>
           <artifactId>git-commit-id-maven-plugin</artifactId>
-          <version>9.2.0</version>
+          <version>10.1.1</version>
           <executions><execution><id>which-build</id><phase>generate-resources</phase><goals><goal>revision</goal></goals></execution></executions>
           <configuration>
             <!-- JGit, because the git program may be missing, and refuses a clone that another user owns. -->
@@ -275,11 +275,27 @@
         <plugin>
           <groupId>io.github.ascopes</groupId>
           <artifactId>protobuf-maven-plugin</artifactId>
-          <version>3.10.3</version>
+          <version>5.1.14</version>
         </plugin>
       </plugins>
     </pluginManagement>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <version>3.8.0</version>
+        <inherited>false</inherited>
+        <executions><execution><id>build-tools</id><goals><goal>enforce</goal></goals></execution></executions>
+        <configuration>
+          <rules>
+            <requireJavaVersion><version>${maven.compiler.release}</version></requireJavaVersion>
+            <requireMavenVersion>
+              <version>3.10</version>
+              <message>The build needs Maven 3.10 or newer. Get it from https://maven.apache.org, or run ./verify compile, which downloads it.</message>
+            </requireMavenVersion>
+          </rules>
+        </configuration>
+      </plugin>
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
@@ -345,7 +361,7 @@
           <plugin>
             <groupId>org.cyclonedx</groupId>
             <artifactId>cyclonedx-maven-plugin</artifactId>
-            <version>2.9.1</version>
+            <version>2.9.3</version>
             <executions><execution><phase>package</phase><goals><goal>makeBom</goal></goals></execution></executions>
             <configuration>
               <outputFormat>json</outputFormat>

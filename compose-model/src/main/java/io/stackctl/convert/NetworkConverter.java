@@ -94,7 +94,7 @@ final class NetworkConverter {
                     attachment.ipv4Address().map(Located::value).flatMap(Ipv4Address::parse)));
         }
         attachments.sort(Comparator.comparing(NetworkAttachment::network));
-        return attachments;
+        return List.copyOf(attachments);
     }
 
     /** Adds the service's name to the declared aliases, except on predefined networks, which do not support aliases. */

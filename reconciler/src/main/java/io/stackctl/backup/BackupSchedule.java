@@ -213,7 +213,7 @@ public final class BackupSchedule {
                         status.failure())));
             }
         }
-        return due;
+        return List.copyOf(due);
     }
 
     private static boolean retiresCopy(ClusterState before, LocalVolume volume) {

@@ -95,7 +95,7 @@ record DataMount(
             found.add(new DataMount(
                     spec.name() + ":" + path, storage, spec, path, "", true, true, settings.labelAt(path)));
         }
-        return found;
+        return List.copyOf(found);
     }
 
     private static List<String> namesInSlot(ServiceSpec spec, MountSpec.Volume volume, Slot slot) {

@@ -145,7 +145,7 @@ public final class RestorePlanner {
         boolean targetIsVolume =
                 saved.contains(options.target()) && !newest.stacks().contains(options.target());
         if (!targetIsVolume) {
-            return saved;
+            return List.copyOf(saved);
         }
         if (renamedTarget.isPresent() && isBackedUpNow(renamedTarget.get())) {
             return List.of(options.target());

@@ -145,7 +145,7 @@ public final class Outages {
         if (servingTasks(before, old).anyMatch(task -> stopsServing(task) && !history.outlastsTraefik(task))) {
             TraefikRouting.outage(old, next).ifPresent(outages::add);
         }
-        return outages;
+        return List.copyOf(outages);
     }
 
     private static boolean isStoppedOnPurpose(ServiceSpec spec) {
@@ -233,7 +233,7 @@ public final class Outages {
                     loss.successor(),
                     Optional.of(fitting).filter(_ -> removed)));
         });
-        return outages;
+        return List.copyOf(outages);
     }
 
     private record Loss(Optional<String> network, Optional<String> successor) {

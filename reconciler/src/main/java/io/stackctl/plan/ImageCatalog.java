@@ -221,6 +221,6 @@ public final class ImageCatalog {
                 changes.add(new Change.RemoveImage(image.key()));
             }
         }
-        return changes;
+        return List.copyOf(changes);
     }
 }

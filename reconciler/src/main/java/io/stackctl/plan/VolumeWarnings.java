@@ -74,7 +74,7 @@ final class VolumeWarnings {
         for (String name : mounted) {
             after.volumes().get(name).flatMap(sharedStorage::conflict).ifPresent(texts::add);
         }
-        return texts;
+        return List.copyOf(texts);
     }
 
     /** Reports volumes that are local although the file describes shared storage, or the reverse. */
@@ -168,7 +168,7 @@ final class VolumeWarnings {
                         + ", because Docker does not update existing volumes");
             }
         });
-        return texts;
+        return List.copyOf(texts);
     }
 
     /** Omits the labels that stackctl sets, which take effect through the spec. */

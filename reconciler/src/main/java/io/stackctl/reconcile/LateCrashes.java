@@ -48,7 +48,7 @@ final class LateCrashes {
                     : release.revision().at();
             changes.add(new Change.PutService(service.with(reopened(draft, service, start))));
         }
-        return changes;
+        return List.copyOf(changes);
     }
 
     /**
@@ -129,7 +129,7 @@ final class LateCrashes {
                 crashed.add(slotTasks);
             }
         }
-        return crashed;
+        return List.copyOf(crashed);
     }
 
     private static Progress reopened(TickDraft draft, Service service, Instant start) {

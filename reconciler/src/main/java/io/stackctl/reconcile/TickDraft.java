@@ -188,7 +188,7 @@ final class TickDraft {
         for (var id : work.dirtyServices()) {
             state.services().get(id).ifPresent(services::add);
         }
-        return services;
+        return List.copyOf(services);
     }
 
     SlotIndex slotIndex(Service service) {

@@ -55,7 +55,7 @@ public final class CommandOrder {
                     .ifPresent(oldest -> changes.add(new Change.RemoveAcceptedCommand(oldest.key())));
         }
         changes.add(new Change.PutAcceptedCommand(command));
-        return changes;
+        return List.copyOf(changes);
     }
 
     /** Whether the change only serves this order, and so is nothing that a user has changed. */

@@ -22,7 +22,7 @@ final class NextSteps {
             steps.addAll(undoing(facts));
             steps.addAll(RecoveryHints.ofEndedTasks(facts.status()));
         }
-        return steps;
+        return List.copyOf(steps);
     }
 
     static List<NextStep> afterTimeout(ReleaseFacts facts, Optional<FailureCause> cause) {

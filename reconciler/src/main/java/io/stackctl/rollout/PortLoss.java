@@ -61,7 +61,7 @@ record PortLoss(int port, boolean published, Optional<String> address, boolean c
                         of(now, port, false, cutsOff && (keepsServing(previous, spec) || hasClients(state, service))));
             }
         }
-        return losses;
+        return List.copyOf(losses);
     }
 
     /** Whether a failure would keep the previous task, which serves any clients that the specs do not show. */

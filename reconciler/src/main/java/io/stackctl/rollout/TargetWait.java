@@ -96,7 +96,7 @@ public record TargetWait(TargetChange change, Instant end, Outcome outcome) {
                 waits.add(new TargetWait(change, end, rollingBack ? Outcome.CONTINUE : Outcome.FAIL));
             }
         }
-        return waits;
+        return List.copyOf(waits);
     }
 
     /**

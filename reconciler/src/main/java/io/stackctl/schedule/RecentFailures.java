@@ -54,7 +54,7 @@ final class RecentFailures {
                 addReapedFailures(task, slotFailures, since, found);
             }
         }
-        return found;
+        return List.copyOf(found);
     }
 
     private static void addReapedFailures(Task newest, List<Task> slotFailures, Instant since, List<Failure> found) {

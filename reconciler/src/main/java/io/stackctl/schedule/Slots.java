@@ -167,7 +167,7 @@ public record Slots(List<SlotTasks> kept, List<SlotTasks> surplus, List<Slot> mi
                 free.add(slot);
             }
         }
-        return free;
+        return List.copyOf(free);
     }
 
     /** The slots of a global service. A node that is down or paused keeps its task. A drained node does not. */

@@ -35,6 +35,6 @@ public record DataDirectory(String volume, String path, boolean readOnly) {
                 }
             }
         });
-        return directories;
+        return List.copyOf(directories);
     }
 }

@@ -25,7 +25,7 @@ public record GroupMember(SpecKey key, ServiceSpec spec, int replicas, List<Volu
         for (int slot = 1; slot <= replicas; slot++) {
             members.add(new GroupMember(key, spec, 1, mounts(spec, slot)));
         }
-        return members;
+        return List.copyOf(members);
     }
 
     private static List<VolumeMount> mounts(ServiceSpec spec, int slot) {

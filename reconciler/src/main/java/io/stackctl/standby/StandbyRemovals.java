@@ -35,6 +35,6 @@ public final class StandbyRemovals {
                     .forEach(name ->
                             texts.add("volume " + name + " loses its standby; to keep it, deploy with x-standby"));
         }
-        return texts;
+        return List.copyOf(texts);
     }
 }

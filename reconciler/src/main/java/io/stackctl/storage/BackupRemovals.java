@@ -52,7 +52,7 @@ public final class BackupRemovals {
         changed.forEach((subject, labels) -> loss(
                         after, subject, PolicyLabel.policies(labels), remaining.getOrDefault(subject, List.of()))
                 .ifPresent(loss -> texts.add(subject.text() + " " + loss)));
-        return texts;
+        return List.copyOf(texts);
     }
 
     /**

@@ -104,7 +104,7 @@ public final class CommandIndexWriter {
                         List.of(constructor.getParameterTypes()).equals(List.of(CommandContext.class)))) {
             lines.addFirst(TYPE + "\t-\t" + type.getName());
         }
-        return lines;
+        return List.copyOf(lines);
     }
 
     /** Returns the index lines for the command's options and parameters, or empty if the command needs picocli. */

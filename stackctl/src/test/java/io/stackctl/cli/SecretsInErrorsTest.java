@@ -170,7 +170,7 @@ class SecretsInErrorsTest {
         if (name(argument).matches("file\\|-|--.*((pass|key|token|secret|credential).*-file|-key)")) {
             secrets.add(MARKER);
         }
-        return secrets;
+        return List.copyOf(secrets);
     }
 
     private static String name(ArgSpec argument) {

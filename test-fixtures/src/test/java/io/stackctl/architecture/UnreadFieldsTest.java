@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
-import com.google.protobuf.GeneratedMessageV3;
+import com.google.protobuf.GeneratedMessage;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaMethod;
@@ -72,7 +72,7 @@ class UnreadFieldsTest {
         for (JavaClass type : Modules.CLASSES) {
             if (type.getSimpleName().endsWith("Request")
                     && type.getPackageName().equals(MESSAGES)
-                    && type.isAssignableTo(GeneratedMessageV3.class)) {
+                    && type.isAssignableTo(GeneratedMessage.class)) {
                 var read = readGetters(type);
                 descriptor(type).getFields().stream()
                         .filter(field -> !field.getOptions().getDeprecated())

@@ -46,7 +46,7 @@ record EditMeasurements(ResultTable table, Member manager, ShopClient client) {
         var differences = new ArrayList<>(plan.downtimeDifferences(failed));
         differences.addAll(plan.taskDifferences());
         table.add(edit.title, "Differences from the plan", "", differences.size());
-        return differences;
+        return List.copyOf(differences);
     }
 
     private static String write(Member manager, Map<String, String> settings) throws IOException {

@@ -186,7 +186,7 @@ public final class ClusterInit {
                     .orElseThrow(() ->
                             invalid("invalid address pool " + text + ": use CIDR notation, such as 10.20.0.0/16")));
         }
-        return pools;
+        return List.copyOf(pools);
     }
 
     /**

@@ -10,7 +10,7 @@ import org.rocksdb.RocksDB;
 
 /**
  * Loads RocksDB's native library. An installed daemon has it as a file. Otherwise it is extracted from the jar into a
- * directory that is removed right after loading, because RocksDB's own loader leaves 13 MB behind whenever the daemon
+ * directory that is removed right after loading, because RocksDB's own loader leaves 19 MB behind whenever the daemon
  * is killed.
  */
 final class RocksLibrary {
@@ -66,7 +66,7 @@ final class RocksLibrary {
             }
         } catch (IOException failure) {
             throw new UncheckedIOException(
-                    "cannot extract the RocksDB library to the temporary directory; make sure that 13 MB are free there",
+                    "cannot extract the RocksDB library to the temporary directory; make sure that 19 MB are free there",
                     failure);
         }
     }

@@ -23,6 +23,9 @@ import org.rocksdb.WALRecoveryMode;
 final class RocksSettings {
     private static final long MEBIBYTE = 1 << 20;
 
+    /** The format that every release has written. RocksDB's default is newer, and release 1.5.0 cannot read it. */
+    private static final int TABLE_FORMAT = 5;
+
     static {
         RocksLibrary.load();
         StorageOptionsFactory.registerRocksDBOptions(RocksDBLogStorage.class, database());
@@ -68,6 +71,9 @@ final class RocksSettings {
     }
 
     private static BlockBasedTableConfig table() {
-        return new BlockBasedTableConfig().setBlockCache(new LRUCache(MEBIBYTE)).setBlockSize(16 * 1024);
+        return new BlockBasedTableConfig()
+                .setFormatVersion(TABLE_FORMAT)
+                .setBlockCache(new LRUCache(MEBIBYTE))
+                .setBlockSize(16 * 1024);
     }
 }

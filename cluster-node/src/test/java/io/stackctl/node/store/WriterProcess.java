@@ -44,7 +44,10 @@ final class WriterProcess {
         long term = recorder.awaitTerm();
         var wrong = Writes.wrong(store.state());
         output.println(wrong.map(why -> "broken " + why).orElse("found " + Writes.last(store.state())));
-        while (writes) {
+        if (!writes) {
+            Runtime.getRuntime().halt(0);
+        }
+        while (true) {
             var outcome = store.propose(Writes.next(store.state()), term);
             if (!(outcome instanceof ProposalOutcome.Applied)) {
                 output.println("broken " + outcome);

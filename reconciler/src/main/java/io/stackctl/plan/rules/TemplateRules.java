@@ -47,7 +47,7 @@ public final class TemplateRules {
                 problems.add(new SpecProblem(field.path(), message, REMEDY));
             }
         }
-        return problems;
+        return List.copyOf(problems);
     }
 
     /** Returns why a templated secret or config is invalid, to follow its name. Nothing of a secret is quoted. */

@@ -203,7 +203,7 @@ final class IgnoredUploads {
                 files.add(new KeptFile(entry, Bytes.of(content.readAllBytes()), Optional.empty()));
             }
         });
-        return files;
+        return List.copyOf(files);
     }
 
     private static String note(BindSource source, List<String> files) {

@@ -212,7 +212,7 @@ public final class GlobalOptions {
                         "invalid host list " + text + ": use only ssh:// or only tcp:// addresses");
             }
         }
-        return hosts;
+        return List.copyOf(hosts);
     }
 
     public static HostAddress parseHost(String text) throws CommandException {

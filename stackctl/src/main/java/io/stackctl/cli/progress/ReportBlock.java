@@ -75,7 +75,7 @@ public final class ReportBlock {
         var lines = new ArrayList<>(
                 services.stream().limit(shown).map(ServingReplicas::text).toList());
         lines.add(others + " other services, with all their replicas");
-        return lines;
+        return List.copyOf(lines);
     }
 
     private static List<String> limited(List<String> entries) {

@@ -91,7 +91,7 @@ public final class FirewallOptions {
             lines.add("On managers, for laptops and CI that connect with tcp:// addresses:");
             lines.add("  ufw allow proto tcp from CLIENT to any port 2377");
         }
-        return lines;
+        return List.copyOf(lines);
     }
 
     private List<String> publicPorts() {

@@ -190,7 +190,7 @@ final class NodeAddresses {
                 }
             }
         }
-        return problems;
+        return List.copyOf(problems);
     }
 
     private static String withoutPort(String address) {

@@ -112,7 +112,7 @@ record SetupPlanner(NodeSetup setup, List<Host> hosts, ExistingCluster cluster, 
                         .ifPresent(peers::add);
             }
         }
-        return peers;
+        return List.copyOf(peers);
     }
 
     private List<String> allAddresses(List<String> added, Map<Host, Replacement> replacements) {

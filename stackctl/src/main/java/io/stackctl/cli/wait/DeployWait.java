@@ -284,7 +284,7 @@ public final class DeployWait {
         Optional<Stack> history = awaited.history(client);
         var lines = new ArrayList<>(new RolloutWaits(status, history.flatMap(Stack::current)).linesWithoutAdvice());
         lines.addAll(HeldUpdates.notes(status.services()));
-        return lines;
+        return List.copyOf(lines);
     }
 
     private Optional<ExitCode> finishFailed(ExitCode code, String outcome, StackStatus status)

@@ -85,10 +85,8 @@ public final class Images {
 
     /** The ports that have the prefix in the image's name. */
     static Set<Integer> ports(String image, String prefix) {
-        if (!image.startsWith(LISTENS_ON)) {
-            return Set.of();
-        }
-        return Stream.of(image.substring(LISTENS_ON.length()).split("\\.", -1))
+        String listed = image.startsWith(LISTENS_ON) ? image.substring(LISTENS_ON.length()) : "";
+        return Stream.of(listed.split("\\.", -1))
                 .filter(port -> port.matches(prefix + "\\d+"))
                 .map(port -> port.substring(prefix.length()))
                 .map(Integer::valueOf)

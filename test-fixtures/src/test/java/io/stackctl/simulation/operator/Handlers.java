@@ -119,16 +119,16 @@ public final class Handlers {
     }
 
     private <T> Optional<T> apply(Request.Planned<T> planned) {
-        switch (planned) {
+        return switch (planned) {
             case Request.Planned.Refused<T>(var why) -> {
                 refusal = why.message();
-                return Optional.empty();
+                yield Optional.empty();
             }
             case Request.Planned.Accepted<T>(var changes, var reply) -> {
                 world.leader.request(changes.toArray(Change[]::new));
-                return Optional.of(reply.apply(world.state.revision().next()));
+                yield Optional.of(reply.apply(world.state.revision().next()));
             }
-        }
+        };
     }
 
     /** Whether the one object of the request was removed. A refusal must leave the state as it was. */

@@ -125,7 +125,7 @@ public final class TaskLogs {
                         task(state, target).orElseThrow(() -> Replies.notFound("no such task or service: " + target)));
             }
         }
-        return tasks;
+        return List.copyOf(tasks);
     }
 
     private static List<Task> tasksOf(ClusterState state, Service service) {

@@ -50,7 +50,7 @@ public final class RootRotation {
         var renewed = new TreeSet<>(rotation.get().renewed());
         var waiting = new ArrayList<Node>();
         state.nodes().values().filter(node -> !renewed.contains(node.id())).forEach(waiting::add);
-        return waiting;
+        return List.copyOf(waiting);
     }
 
     /** Completes the rotation once no node is pending. */

@@ -37,6 +37,6 @@ final class TransitAddresses {
                 changes.add(new Change.PutNode(node.with(address)));
             }
         }
-        return changes;
+        return List.copyOf(changes);
     }
 }

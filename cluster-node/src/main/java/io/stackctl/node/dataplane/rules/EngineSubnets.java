@@ -60,7 +60,7 @@ public final class EngineSubnets {
         } catch (IOException unreadable) {
             return Collections.emptySortedSet();
         }
-        return names;
+        return Collections.unmodifiableSortedSet(names);
     }
 
     private static SortedSet<EngineSubnet> find() {

@@ -339,7 +339,7 @@ public final class EngineNetworks {
                                 inspected -> attachments.addAll(StandaloneAttachments.read(inspected, this::idByName)));
             }
         }
-        return attachments;
+        return List.copyOf(attachments);
     }
 
     private Optional<NetworkId> idByName(String name) {

@@ -52,7 +52,7 @@ public final class LegacyMacInterfaces {
             }
         }
         noneLeft = found.isEmpty() && !unstarted;
-        return found;
+        return List.copyOf(found);
     }
 
     /** Ignores the engine's default bridge, which is not connected to other nodes. */

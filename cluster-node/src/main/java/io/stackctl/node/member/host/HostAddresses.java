@@ -173,7 +173,7 @@ public final class HostAddresses {
         } catch (SocketException e) {
             return List.of();
         }
-        return found;
+        return List.copyOf(found);
     }
 
     private static boolean isBridgeOrPort(String device) {

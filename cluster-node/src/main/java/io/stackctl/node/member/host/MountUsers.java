@@ -52,7 +52,7 @@ final class MountUsers {
         } catch (IOException | DirectoryIteratorException gone) {
             return List.of();
         }
-        return found;
+        return List.copyOf(found);
     }
 
     private static String name(Path process) {

@@ -194,7 +194,7 @@ public record OpenFile(Libc libc, long descriptor) implements AutoCloseable {
         for (int entry = 0; entry < result; entry += libc.buffer().bytes().getChar(entry + DIRENT_LENGTH)) {
             names.add(entries.substring(entry + DIRENT_NAME, entries.indexOf(0, entry + DIRENT_NAME)));
         }
-        return names;
+        return List.copyOf(names);
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.stackctl.plan.DataLoss;
 import io.stackctl.schedule.SlotTasks;
 import io.stackctl.wire.proto.DataLossMessage;
 import io.stackctl.wire.proto.VolumeQuery;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -93,7 +94,7 @@ final class EmptyVolumes {
                 empty.add(name);
             }
         }
-        return empty;
+        return Collections.unmodifiableSet(empty);
     }
 
     private static List<Copy> copies(ClusterState state, DataLossMessage loss) {

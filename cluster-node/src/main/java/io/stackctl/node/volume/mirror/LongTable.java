@@ -50,6 +50,8 @@ final class LongTable implements AutoCloseable {
         }
     }
 
+    /** The new arena replaces the old one in the field, so {@link #close} closes it. */
+    @SuppressWarnings("MustBeClosedChecker")
     private void rebuild() {
         MemorySegment old = pairs;
         long oldSlots = slots;

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -102,7 +103,7 @@ public final class AccessOptions {
                                         + " given: set it in the environment or in a --credentials-file")));
             }
         }
-        return found;
+        return Collections.unmodifiableMap(found);
     }
 
     /**

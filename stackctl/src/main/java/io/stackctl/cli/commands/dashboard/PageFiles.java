@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 /** The static files of the page: its own resources, and Preact from its WebJar. */
 final class PageFiles {
     /** The version must match the one in the parent POM. */
-    private static final String PREACT = "/META-INF/resources/webjars/preact/10.27.2/";
+    private static final String PREACT = "/META-INF/resources/webjars/preact/10.28.0/";
 
     private static final Map<String, String> ALIASES = Map.of(
             "", "page.html",

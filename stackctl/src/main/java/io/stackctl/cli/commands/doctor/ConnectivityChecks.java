@@ -79,7 +79,7 @@ public final class ConnectivityChecks {
                     "packets, including large ones, pass on all "
                             + probeResult.paths().size() + " network paths"));
         }
-        return findings;
+        return List.copyOf(findings);
     }
 
     /** The names of the nodes that are part of every failing path of the group. */

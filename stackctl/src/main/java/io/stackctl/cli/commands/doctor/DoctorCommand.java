@@ -258,13 +258,13 @@ public final class DoctorCommand implements Callable<Integer> {
                                 + nodes.grant().text(),
                         "run stackctl doctor as an admin"));
             }
-            return findings;
+            return List.copyOf(findings);
         } catch (ClusterException failure) {
             var findings = new ArrayList<>(List.of(ofFailure(failure)));
             if (failure.reason() == ClusterException.Reason.OTHER) {
                 findings.addAll(knownProblems(client));
             }
-            return findings;
+            return List.copyOf(findings);
         }
     }
 
@@ -358,7 +358,7 @@ public final class DoctorCommand implements Callable<Integer> {
             }
             probed.dataPathRange()
                     .ifPresent(range -> findings.add(OverlapChecks.ofDataPathRange(range, nodes.nodes(), networks)));
-            return findings;
+            return List.copyOf(findings);
         } catch (ClusterException failure) {
             if (isRefused(failure)) {
                 throw failure;

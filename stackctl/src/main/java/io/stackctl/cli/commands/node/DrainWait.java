@@ -160,6 +160,6 @@ final class DrainWait {
                 }
             }
         }
-        return lines;
+        return List.copyOf(lines);
     }
 }

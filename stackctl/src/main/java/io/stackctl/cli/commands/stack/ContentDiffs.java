@@ -131,7 +131,7 @@ final class ContentDiffs {
         if (selected.size() < changed.size()) {
             lines.add(BEYOND_LIMIT);
         }
-        return lines;
+        return List.copyOf(lines);
     }
 
     private List<String> compare(String fileName, byte[] before, byte[] after) {

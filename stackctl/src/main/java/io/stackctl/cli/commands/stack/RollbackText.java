@@ -63,7 +63,7 @@ final class RollbackText {
                                         + id + " " + stack.name()));
             }
         }
-        return lines;
+        return List.copyOf(lines);
     }
 
     /** An older manager sends only the planner's steps. */
