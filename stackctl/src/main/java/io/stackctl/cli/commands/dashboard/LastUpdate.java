@@ -74,17 +74,14 @@ final class LastUpdate {
                         .map(undone -> new Update(task.spec(), Optional.of(service.spec()), undone)));
     }
 
-    /** The release that gave the service its version, if the service has been scaled since. */
+    /** The release that gave the service its version, if the service has only been scaled since. */
     private Optional<Update> releaseBeforeScaling(ServiceState service, List<Stack> stacks)
             throws ClusterException, InterruptedException {
         Stack stack = stacks.stream()
                 .filter(candidate -> service.service().stack().equals(Optional.of(candidate.id())))
                 .findFirst()
                 .orElse(null);
-        boolean wasScaled = service.previousSpec()
-                .filter(previous -> Scaling.only(previous, service.spec()))
-                .isPresent();
-        if (stack == null || !wasScaled) {
+        if (stack == null) {
             return Optional.empty();
         }
         var specs = client.tasks(Optional.empty(), List.of(service.name())).specs();
@@ -97,7 +94,9 @@ final class LastUpdate {
             return Optional.empty();
         }
         Optional<ServiceSpec> before = specIn(stack, AcceptedRevisions.rollbackTarget(stack), service);
-        return specIn(stack, release, service).map(after -> new Update(key.get(), before, after));
+        return specIn(stack, release, service)
+                .filter(after -> Scaling.only(after, service.spec()))
+                .map(after -> new Update(key.get(), before, after));
     }
 
     private Optional<ServiceSpec> specIn(Stack stack, Optional<StackRevision> revision, ServiceState service)
