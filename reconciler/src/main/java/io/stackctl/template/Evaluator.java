@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -26,7 +25,7 @@ final class Evaluator {
     /** The functions that never convert a whole collection to text. */
     private static final List<String> NON_PRINTING = List.of("and", "or", "not", "len", "index", "slice", "eq", "ne");
 
-    private final Map<String, TemplateFunction> functions;
+    private final FunctionTable functions;
     private final StringBuilder out = new StringBuilder();
     private final List<Variable> variables = new ArrayList<>();
 
@@ -36,21 +35,20 @@ final class Evaluator {
     /** The line of the action being executed. */
     private int line = 1;
 
-    private Evaluator(Map<String, TemplateFunction> functions, Value data, boolean strict, ExecutionBudget budget) {
+    private Evaluator(FunctionTable functions, Value data, boolean strict, ExecutionBudget budget) {
         this.functions = functions;
         this.strict = strict;
         this.budget = budget;
         variables.add(new Variable("", data));
     }
 
-    static String run(List<Node> nodes, Map<String, TemplateFunction> functions, Value data) {
+    static String run(List<Node> nodes, FunctionTable functions, Value data) {
         var evaluator = new Evaluator(functions, data, false, new ExecutionBudget(Long.MAX_VALUE));
         evaluator.walk(nodes, data);
         return evaluator.out.toString();
     }
 
-    static String runStrictly(
-            List<Node> nodes, Map<String, TemplateFunction> functions, Value data, ExecutionBudget budget) {
+    static String runStrictly(List<Node> nodes, FunctionTable functions, Value data, ExecutionBudget budget) {
         var evaluator = new Evaluator(functions, data, true, budget);
         try {
             evaluator.walk(nodes, data);
@@ -239,7 +237,7 @@ final class Evaluator {
 
     /** The function always exists, because the parser accepts only known function names. */
     private TemplateFunction function(String name) {
-        return Objects.requireNonNull(functions.get(name));
+        return functions.find(name).orElseThrow();
     }
 
     private Value evaluate(Operand operand, Value dot) {

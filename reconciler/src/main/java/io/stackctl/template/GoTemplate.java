@@ -11,10 +11,10 @@ public final class GoTemplate {
     private static final List<String> FILE_FUNCTIONS = List.of("config", "env", "join", "secret");
 
     private final List<Node> nodes;
-    private final Map<String, TemplateFunction> functions;
+    private final FunctionTable functions;
 
-    private GoTemplate(List<Node> nodes, Map<String, TemplateFunction> functions) {
-        this.nodes = nodes;
+    private GoTemplate(String text, FunctionTable functions) {
+        this.nodes = Parser.parse(text, functions);
         this.functions = functions;
     }
 
@@ -24,7 +24,7 @@ public final class GoTemplate {
      * @throws TemplateException if the text is not a valid template
      */
     public static GoTemplate parse(String text) {
-        return new GoTemplate(Parser.parse(text, Functions.ROW_FUNCTIONS.keySet()), Functions.ROW_FUNCTIONS);
+        return new GoTemplate(text, name -> Optional.ofNullable(Functions.ROW_FUNCTIONS.get(name)));
     }
 
     /**
@@ -33,9 +33,8 @@ public final class GoTemplate {
      * @throws TemplateException if the text is not a valid template
      */
     public static GoTemplate parse(String text, Map<String, TemplateFunction> extraFunctions) {
-        var functions = new LinkedHashMap<>(Functions.BUILTINS);
-        functions.putAll(extraFunctions);
-        return new GoTemplate(Parser.parse(text, functions.keySet()), functions);
+        return new GoTemplate(
+                text, name -> Optional.ofNullable(extraFunctions.getOrDefault(name, Functions.BUILTINS.get(name))));
     }
 
     /**
@@ -86,7 +85,7 @@ public final class GoTemplate {
 
     /** Executes the template on a table's headers, whose text the functions leave unchanged. */
     public String applyToHeaders(Value headers) {
-        return Evaluator.run(nodes, Functions.HEADER_FUNCTIONS, headers);
+        return Evaluator.run(nodes, name -> Optional.ofNullable(Functions.HEADER_FUNCTIONS.get(name)), headers);
     }
 
     /**

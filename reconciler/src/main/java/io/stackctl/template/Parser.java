@@ -6,19 +6,18 @@ import io.stackctl.template.Node.Pipeline;
 import io.stackctl.template.Token.Kind;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 
 /** Parses tokens into a syntax tree. */
 final class Parser {
     private static final int MAX_DEPTH = 100;
 
     private final List<Token> tokens;
-    private final Set<String> functions;
+    private final FunctionTable functions;
     private int position;
     private int depth;
     private int loopDepth;
 
-    private Parser(List<Token> tokens, Set<String> functions) {
+    private Parser(List<Token> tokens, FunctionTable functions) {
         this.tokens = tokens;
         this.functions = functions;
     }
@@ -26,9 +25,9 @@ final class Parser {
     /**
      * Parses a template.
      *
-     * @param functions the names of the functions that may be called
+     * @param functions the functions that may be called
      */
-    static List<Node> parse(String source, Set<String> functions) {
+    static List<Node> parse(String source, FunctionTable functions) {
         var parser = new Parser(Lexer.tokens(source), functions);
         var nodes = parser.nodes();
         if (!parser.peek().is(Kind.END)) {
@@ -232,7 +231,7 @@ final class Parser {
             case "false" -> new Operand.Literal(Value.of(false));
             case "nil" -> new Operand.Literal(Value.nothing());
             default -> {
-                if (!functions.contains(token.text())) {
+                if (functions.find(token.text()).isEmpty()) {
                     throw TemplateException.parsing(token.line(), "function \"" + token.text() + "\" not defined");
                 }
                 yield new Operand.Function(token.text());

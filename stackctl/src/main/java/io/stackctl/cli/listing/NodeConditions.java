@@ -66,6 +66,9 @@ public final class NodeConditions {
      * why a task was not scheduled.
      */
     public static List<String> warnings(List<Node> nodes, List<ServiceState> services) {
+        if (nodes.stream().allMatch(node -> node.conditions().isEmpty())) {
+            return List.of();
+        }
         var tasks = services.stream()
                 .flatMap(service -> service.tasks().stream())
                 .filter(Task::occupiesSlot)
