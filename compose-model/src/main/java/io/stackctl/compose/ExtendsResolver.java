@@ -10,7 +10,6 @@ import io.stackctl.yaml.YamlPath;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -93,17 +92,17 @@ final class ExtendsResolver {
     }
 
     private Optional<Yaml.Mapping> base(Composition.NormalizedFile normalizedFile, Target target, List<String> chain) {
-        Set<String> names = new LinkedHashSet<>(
-                Trees.child(normalizedFile.validated(), "services").entries().keySet());
+        Set<String> own =
+                Trees.child(normalizedFile.validated(), "services").entries().keySet();
         // Only the normalized tree has the included services.
-        names.addAll(
-                Trees.child(normalizedFile.normalized(), "services").entries().keySet());
-        if (!names.contains(target.service())) {
+        Set<String> normalized =
+                Trees.child(normalizedFile.normalized(), "services").entries().keySet();
+        if (!own.contains(target.service()) && !normalized.contains(target.service())) {
             diagnostics.add(Diagnostic.at(
                             target.span(),
                             Code.UNDEFINED_REFERENCE,
                             "cannot extend undefined service `" + target.service() + "`")
-                    .withLabel(Suggestion.didYouMean(target.service(), names)
+                    .withLabel(Suggestion.didYouMean(target.service(), normalized)
                             .orElse("define it in `"
                                     + normalizedFile
                                             .file()
