@@ -112,7 +112,11 @@ record HazardModel(World world, ClusterState before, List<ServiceSpec> requested
     private boolean hasLostRun(Hazard hazard) {
         return before.tasks()
                 .values()
-                .filter(task -> task.alive() && before.spec(task.spec()).name().startsWith(hazard.subject()))
+                .filter(task -> {
+                    ServiceSpec spec = before.spec(task.spec());
+                    return task.alive()
+                            && RunOnce.source(spec).orElse(spec.name()).equals(hazard.subject());
+                })
                 .flatMap(task -> task.node().flatMap(before.nodes()::get).stream())
                 .anyMatch(node -> node.status().state() == Node.State.DOWN);
     }
