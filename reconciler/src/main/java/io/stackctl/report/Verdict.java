@@ -210,9 +210,21 @@ public sealed interface Verdict {
     /** Why the service's rollout is paused or was rolled back. */
     private static Optional<RolloutCause> stopCause(ServiceState service) {
         return switch (service.service().progress()) {
+            case Progress.Paused paused when service.service().stopped() -> Optional.of(afterStop(paused.cause()));
             case Progress.Paused paused -> Optional.of(paused.cause());
             case Progress.RolledBack rolledBack -> Optional.of(rolledBack.cause());
             case Progress.Rolling _, Progress.Settled _ -> Optional.empty();
         };
+    }
+
+    /** A stop leaves the stored cause of a held rollout as it is, although the stop is what fails the wait. */
+    private static RolloutCause afterStop(RolloutCause cause) {
+        if (cause instanceof RolloutCause.Interrupted(var duringRollback, var _, var rollbackCause)) {
+            return new RolloutCause.Interrupted(duringRollback, /* serviceStopped= */ true, rollbackCause);
+        }
+        return cause instanceof RolloutCause.CanaryReady
+                ? new RolloutCause.Interrupted(
+                        /* duringRollback= */ false, /* serviceStopped= */ true, Optional.empty())
+                : cause;
     }
 }

@@ -8,10 +8,12 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.TaskId;
+import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.fixtures.SpecBuilder;
 import io.stackctl.node.control.StatusWriter;
 import io.stackctl.plan.ServiceOperations.Operation;
 import io.stackctl.report.Expectation;
+import io.stackctl.report.Fault;
 import io.stackctl.report.Verdict;
 import io.stackctl.simulation.engine.Requests;
 import io.stackctl.simulation.engine.World;
@@ -64,6 +66,16 @@ class CanaryTest {
         assertThat(web().progress()).isInstanceOf(Progress.Settled.class);
         assertThat(result()).isEqualTo(StackRevision.Result.SETTLED);
         assertThat(verdict()).isInstanceOf(Verdict.Converged.class);
+    }
+
+    @Test
+    void aStopIsNamedAsTheCauseOfTheFailedWait() {
+        canary("good:2", 1);
+        requests.operate(web(), Operation.STOP);
+        run();
+        var stop =
+                new RolloutCause.Interrupted(/* duringRollback= */ false, /* serviceStopped= */ true, Optional.empty());
+        assertThat(verdict()).isEqualTo(new Verdict.Failed(List.of(new Fault.RolloutStopped("demo_web", stop))));
     }
 
     @Test
