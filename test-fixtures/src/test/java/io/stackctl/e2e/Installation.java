@@ -81,9 +81,18 @@ public final class Installation implements AutoCloseable {
 
     /** Replaces the daemon of an earlier build with the current one. */
     void upgrade() throws InterruptedException, IOException {
+        replaceDaemon(BIN.resolve("stackd"));
+    }
+
+    /** Replaces the daemon with that of an earlier build. */
+    void downgrade(Path tree) throws InterruptedException, IOException {
+        replaceDaemon(tree.resolve("bin/stackd"));
+    }
+
+    private void replaceDaemon(Path program) throws InterruptedException, IOException {
         daemon.destroy();
         daemon.waitFor();
-        daemonProgram = BIN.resolve("stackd");
+        daemonProgram = program;
         restartDaemon();
         awaitDaemon();
     }

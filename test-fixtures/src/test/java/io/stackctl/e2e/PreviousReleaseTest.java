@@ -24,6 +24,29 @@ class PreviousReleaseTest {
     private Path root;
 
     @Test
+    void aManagerCanGoBackWhileAnotherIsNotUpgraded() throws Exception {
+        var previous = FormerBuild.of(FormerBuild.PREVIOUS);
+        var engine = "unix://" + root.resolve("no-engine.sock");
+        try (var first = Installation.ofBuild(previous, root, engine, true);
+                var second = Installation.ofBuild(previous, root, engine, false);
+                var third = Installation.ofBuild(previous, root, engine, false)) {
+            ManagersTest.join(first, second);
+            ManagersTest.join(first, third);
+            ManagersTest.awaitManagers(first, 1, 2);
+            assertThat(previousCli(previous, first, deploy(first, 1)).all()).startsWith("exit code 0");
+
+            // When it starts, the new version's RocksDB writes the log to table files.
+            third.upgrade();
+            ManagersTest.awaitManagers(third, 1, 2);
+            assertThat(previousCli(previous, first, deploy(first, 2)).all()).startsWith("exit code 0");
+            third.downgrade(previous);
+
+            ManagersTest.awaitManagers(third, 1, 2);
+            assertThat(previousCli(previous, third, "ps shop").all()).contains("exit code 0", "app:2");
+        }
+    }
+
+    @Test
     void bothVersionsWorkTogether() throws Exception {
         var previous = FormerBuild.of(FormerBuild.PREVIOUS);
         var engine = "unix://" + root.resolve("no-engine.sock");
