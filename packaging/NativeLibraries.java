@@ -2,6 +2,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.jar.JarFile;
 import java.util.zip.ZipFile;
 
 /**
@@ -21,16 +22,18 @@ final class NativeLibraries {
         boolean isArm = machine.equals("aarch64");
         var library = isArm ? "librocksdbjni-linux-aarch64.so" : "librocksdbjni-linux64.so";
         Files.createDirectories(folder);
-        try (var jars = Files.newDirectoryStream(libraries, "rocksdbjni-*.jar")) {
-            for (var jar : jars) {
-                take(jar, library, folder.resolve(jar.getFileName().toString().replace(".jar", isArm ? "-aarch64.so" : "-amd64.so")));
-            }
-        }
         var platform = isArm ? "aarch_64" : "x86_64";
         var epoll = "libnetty_transport_native_epoll_" + platform + ".so";
-        try (var jars = Files.newDirectoryStream(libraries, "netty-transport-native-epoll-*-" + platform + ".jar")) {
-            for (var jar : jars) {
-                take(jar, "META-INF/native/" + epoll, folder.resolve(epoll));
+        // Follows the manifest, because Maven leaves the libraries of earlier builds in its directory.
+        try (var launcher = new JarFile(libraries.resolveSibling("stackd-launcher.jar").toFile())) {
+            for (var entry : launcher.getManifest().getMainAttributes().getValue("Class-Path").trim().split(" +")) {
+                var jar = libraries.resolveSibling(entry);
+                var name = jar.getFileName().toString();
+                if (name.startsWith("rocksdbjni-")) {
+                    take(jar, library, folder.resolve(name.replace(".jar", isArm ? "-aarch64.so" : "-amd64.so")));
+                } else if (name.startsWith("netty-transport-native-epoll-") && name.endsWith("-" + platform + ".jar")) {
+                    take(jar, "META-INF/native/" + epoll, folder.resolve(epoll));
+                }
             }
         }
     }
