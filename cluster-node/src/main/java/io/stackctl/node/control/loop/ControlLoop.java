@@ -153,14 +153,18 @@ public final class ControlLoop implements AutoCloseable {
 
     /** Waits until this manager is the leader. */
     public boolean awaitLeading(Duration timeout) throws InterruptedException {
+        var deadline = Deadline.after(timeout);
         try {
-            elected.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+            // A term can end just after its future was read. By then, the future of the next term has replaced it.
+            while (!isLeader()) {
+                elected.get(deadline.remaining().toNanos(), TimeUnit.NANOSECONDS);
+            }
+            return true;
         } catch (TimeoutException e) {
             return isLeader();
         } catch (ExecutionException e) {
             throw new IllegalStateException("the election future never completes exceptionally", e);
         }
-        return isLeader();
     }
 
     /**
