@@ -14,8 +14,7 @@ import java.util.function.Function;
 
 /**
  * Normalizes {@code environment} to a mapping. Variables from {@code env_file} come first, then the service's own, and
- * later definitions win. A variable with no value or an empty value takes its value from the CLI's environment, if it
- * is set there.
+ * later definitions win. A variable with no value takes its value from the CLI's environment, if it is set there.
  */
 final class EnvironmentNormalizer {
     private EnvironmentNormalizer() {}
@@ -103,26 +102,31 @@ final class EnvironmentNormalizer {
 
     /**
      * A name without a value inherits the variable of that name, from the process environment or {@code .env}. An empty
-     * value stays empty in Compose, but docker stack fills it from the process environment, and existing stack files
-     * rely on that. Neither tool fills an empty value from {@code .env}.
+     * value stays empty. Only docker stack fills it from the process environment, which can leak a secret of the shell.
      */
     private static Yaml withInheritedValue(String name, Yaml value, Context context) {
         Optional<String> written = Normalizers.scalarText(value);
-        if (!written.orElse("").isEmpty() || (written.isPresent() && context.dialect() == ComposeDialect.PROJECT)) {
-            return value;
+        if (written.isEmpty()) {
+            return withText(value, context.environment().get(name));
         }
-        Optional<String> found = written.isEmpty()
-                ? context.environment().get(name)
-                : context.environment().getFromProcess(name);
-        if (written.isPresent() && !found.orElse("").isEmpty() && context.dialect() != ComposeDialect.DOCKER_STACK) {
+        Optional<String> ofShell = context.environment()
+                .getFromProcess(name)
+                .filter(text -> written.get().isEmpty() && !text.isEmpty());
+        if (context.dialect() == ComposeDialect.DOCKER_STACK) {
+            return withText(value, ofShell);
+        }
+        if (ofShell.isPresent() && context.dialect() != ComposeDialect.PROJECT) {
             context.warn(
                     value.span(),
                     Code.EMPTY_VALUE_FILLED,
-                    "`" + name
-                            + "` is empty here, but takes its value from the shell's environment, as with docker stack",
-                    "write `" + name + "` without a value to inherit it, or unset it in the shell");
+                    "`" + name + "` stays empty, although docker stack would fill it from the shell's environment",
+                    "to inherit the value, write `" + name + "` without one");
         }
-        return found.<Yaml>map(text -> Yaml.Scalar.text(text, value.span())).orElse(value);
+        return value;
+    }
+
+    private static Yaml withText(Yaml value, Optional<String> text) {
+        return text.<Yaml>map(found -> Yaml.Scalar.text(found, value.span())).orElse(value);
     }
 
     /** Fills in variables without a value from the environment, and drops those that are not set there. */

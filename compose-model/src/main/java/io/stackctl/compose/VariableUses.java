@@ -84,14 +84,13 @@ final class VariableUses {
         return entries;
     }
 
-    /** Returns what an entry without a value, or with an empty one, takes from the environment. */
+    /** Returns what an entry without a value takes from the environment, or what an empty one leaves unused. */
     static List<Use> inherited(String name, Optional<String> written, Context context) {
         if (written.isEmpty()) {
             return of(List.of(name), context);
         }
-        return written.get().isEmpty() && context.dialect() != ComposeDialect.PROJECT
-                ? List.of(new Use(
-                        Kind.SHELL_VALUE, name, hasText(context.environment().getFromProcess(name))))
+        return written.get().isEmpty() && hasText(context.environment().getFromProcess(name))
+                ? List.of(new Use(Kind.SHELL_VALUE, name, false))
                 : List.of();
     }
 

@@ -79,15 +79,32 @@ class ComposeCompatibilityTest {
         assertThat(read(web(lines)).environment()).containsExactly("TOKEN=");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "environment: [TOKEN=]",
+                "environment: {TOKEN: ''}",
+                "environment: {TOKEN: '${OTHER:-}'}",
+                "env_file: app.env"
+            })
+    void onlyDockerStackFillsAnEmptyValueFromTheShell(String lines) {
+        files.put("app.env", "TOKEN=\n");
+        shell = Map.of("TOKEN", "secret");
+
+        var result = read(web(lines));
+
+        assertThat(result.environment()).containsExactly("TOKEN=");
+        assertThat(result.warnings()).containsExactly(Code.EMPTY_VALUE_FILLED);
+        assertThat(read(web(lines), ComposeDialect.PROJECT).environment()).containsExactly("TOKEN=");
+        assertThat(read(web(lines), ComposeDialect.DOCKER_STACK).environment()).containsExactly("TOKEN=secret");
+    }
+
     @Test
-    void aBareNameIsFilledFromDotEnvAndAnEmptyValueFromTheShellWithAWarning() {
+    void aBareNameIsFilledFromDotEnvOrTheShell() {
         files.put(".env", "A=file\n");
         shell = Map.of("B", "shell");
 
-        var result = read(web("environment: [A, B=]"));
-
-        assertThat(result.environment()).containsExactly("A=file", "B=shell");
-        assertThat(result.warnings()).containsExactly(Code.EMPTY_VALUE_FILLED);
+        assertThat(read(web("environment: [A, B]")).environment()).containsExactly("A=file", "B=shell");
     }
 
     @ParameterizedTest

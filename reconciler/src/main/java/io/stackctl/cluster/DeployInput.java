@@ -23,7 +23,7 @@ public record DeployInput(Kind kind, String name, List<String> settings) {
         OPTIONAL_ENV_FILE,
         /** A variable that a file refers to, or an entry of a service's {@code env_file}. */
         VARIABLE,
-        /** A variable of the shell that fills an empty {@code environment} entry of a stack file. */
+        /** A variable of the shell from which docker stack would fill an empty {@code environment} entry. */
         SHELL_VALUE;
 
         public boolean isVariable() {

@@ -66,7 +66,7 @@ final class InputChanges {
             only(supplied, input -> input.kind() == Kind.FOUND_OVERRIDE)
                     .forEach(file -> add(Cause.PICKED_UP, file, file.settings()));
         }
-        only(missing, input -> input.kind() == Kind.VARIABLE)
+        only(missing, input -> input.kind().isVariable())
                 .forEach(variable -> add(Cause.EMPTY, variable, InputSettings.among(emptied, variable.settings())));
         return found;
     }

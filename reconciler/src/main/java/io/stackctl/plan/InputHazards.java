@@ -166,7 +166,10 @@ final class InputHazards {
                 : "change " + services + " (" + VolumeWarnings.formatNames(settings) + ")";
         DeployInput input = first.input();
         String harm = switch (first.cause()) {
-            case EMPTY -> "variable " + input.name() + " was supplied last time, but is now empty or unset";
+            case EMPTY ->
+                input.kind() == DeployInput.Kind.SHELL_VALUE
+                        ? "variable " + input.name() + " is empty in the file, and does not take the shell's value"
+                        : "variable " + input.name() + " was supplied last time, but is now empty or unset";
             case PICKED_UP -> input.name() + " was found beside the compose file, but the last deploy did not read it";
             case LEFT_OUT -> "the last deploy read " + describe(input) + ", but this one does not";
         };
@@ -183,7 +186,10 @@ final class InputHazards {
     private static String remedy(Found finding) {
         DeployInput input = finding.input();
         return switch (finding.cause()) {
-            case EMPTY -> "To keep the value, set " + input.name() + " and deploy again";
+            case EMPTY ->
+                input.kind() == DeployInput.Kind.SHELL_VALUE
+                        ? "To take the shell's value, give the entry the value ${" + input.name() + "}"
+                        : "To keep the value, set " + input.name() + " and deploy again";
             case PICKED_UP -> "To deploy without it, name the compose files with -c or COMPOSE_FILE";
             case LEFT_OUT ->
                 input.kind() == DeployInput.Kind.OPTIONAL_ENV_FILE

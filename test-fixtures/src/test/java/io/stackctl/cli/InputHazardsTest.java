@@ -301,6 +301,29 @@ class InputHazardsTest {
     }
 
     @Test
+    void aValueThatAnEmptyEntryUsedToTakeFromTheShellIsNotDroppedUnnoticed() throws Exception {
+        String file = "services: {web: {image: 'app:1', environment: ['TOKEN=%s'], " + FAST + "}}";
+        shop.variables.put("TOKEN", "hunter2");
+        // This is the service that docker stack and 1.5.0 deploy for an empty entry.
+        shop.write("web.yml", file.formatted("hunter2"));
+        shop.passes("-c @web.yml");
+        shop.forgetInputs();
+
+        shop.write("web.yml", file.formatted(""));
+        assertThat(shop.refuses("-c @web.yml", "empty:TOKEN").err())
+                .contains("give the entry the value ${TOKEN}")
+                .doesNotContain("hunter2");
+        shop.write("web.yml", file.formatted("${TOKEN}"));
+        shop.passes("-c @web.yml");
+        assertThat(shop.revision().number()).isEqualTo(1);
+
+        // With a record, emptying the entry is an edit of the file.
+        shop.write("web.yml", file.formatted(""));
+        shop.passes("-c @web.yml");
+        assertThat(shop.revision().number()).isEqualTo(2);
+    }
+
+    @Test
     void aClientThatReportsNoInputsIsNotRefusedAndErasesNoRecord() throws IOException {
         writeServices();
         shop.passes("-c @web.yml -c @production.yml");
