@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Sets the restart condition to {@code on-failure} or {@code none} for services that other services wait for with
+ * Defaults the restart condition to {@code on-failure} for services that other services wait for with
  * {@code service_completed_successfully}. They are meant to exit, and swarm mode's default would restart them forever.
  */
 final class AwaitedServices {
@@ -47,11 +47,10 @@ final class AwaitedServices {
         Optional<String> condition = deploy.section("restart_policy")
                 .located("condition")
                 .map(declared -> RestartConditions.canonical(declared).value());
-        boolean never = restart.equals(Optional.of("no"));
-        if (never || (restart.isEmpty() && condition.isEmpty())) {
+        if (restart.isEmpty() && condition.isEmpty()) {
             Yaml.Mapping section = child(service, "deploy");
-            Yaml.Mapping policy = child(section, "restart_policy")
-                    .with("condition", Yaml.Scalar.text(never ? "none" : "on-failure", name.span()));
+            Yaml.Mapping policy =
+                    child(section, "restart_policy").with("condition", Yaml.Scalar.text("on-failure", name.span()));
             return service.with("deploy", section.with("restart_policy", policy));
         }
         boolean always = condition.filter("any"::equalsIgnoreCase).isPresent()

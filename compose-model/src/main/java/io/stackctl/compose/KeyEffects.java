@@ -7,6 +7,7 @@ import io.stackctl.diagnostic.Code;
 import io.stackctl.diagnostic.Diagnostic;
 import io.stackctl.diagnostic.Diagnostics;
 import io.stackctl.spec.ContainerDns;
+import io.stackctl.yaml.Span;
 import io.stackctl.yaml.Yaml;
 import java.util.Map;
 import java.util.Optional;
@@ -132,7 +133,7 @@ final class KeyEffects {
                 noteHonored(name, reader, entry);
             }
         }
-        checkRestart(reader);
+        checkRestart(name, reader);
         checkDns(reader);
         reader.section("networks").entries().forEach(this::checkAttachment);
         if (dialect != ComposeDialect.DOCKER_STACK
@@ -230,20 +231,24 @@ final class KeyEffects {
                         "the IPv6 address is derived from the IPv4 address; set `ipv4_address` instead"));
     }
 
-    /**
-     * Warns that {@code restart: no} has no effect: docker stack also restarts such tasks and reports the key as
-     * ignored. A scheduled job honors it.
-     */
-    private void checkRestart(ValueReader reader) {
+    /** Reports {@code restart: no}, which only docker stack ignores. */
+    private void checkRestart(String service, ValueReader reader) {
         boolean never = reader.text("restart").filter("no"::equals).isPresent();
-        boolean scheduled = dialect != ComposeDialect.DOCKER_STACK && reader.has(ScheduleExtension.KEY);
-        if (never && !scheduled && !reader.section("deploy").has("restart_policy")) {
-            diagnostics.add(Diagnostic.at(
-                            reader.valueSpan("restart"),
-                            Code.IGNORED_KEY,
-                            "`restart: no` has no effect in a stack: tasks are still restarted")
-                    .withLabel("set `deploy.restart_policy.condition: none`"));
+        if (!never || reader.section("deploy").has("restart_policy")) {
+            return;
         }
+        Span span = reader.valueSpan("restart");
+        diagnostics.add(
+                dialect == ComposeDialect.DOCKER_STACK
+                        ? Diagnostic.at(
+                                        span,
+                                        Code.IGNORED_KEY,
+                                        "`restart: no` has no effect in a stack: tasks are still restarted")
+                                .withLabel("set `deploy.restart_policy.condition: none`")
+                        : Diagnostic.at(span, Code.NOW_HONOURED, "`restart: no` of `" + service + "` is honoured")
+                                .withRelated(span, "restart of " + service)
+                                .withLabel(
+                                        "docker stack ignores it; remove it if the service must return after a crash"));
     }
 
     private void warn(Yaml.Entry entry, Code code, String remedy) {

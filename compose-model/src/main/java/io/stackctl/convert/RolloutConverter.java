@@ -9,8 +9,8 @@ import io.stackctl.compose.model.Service;
 import io.stackctl.spec.Defaults;
 import io.stackctl.spec.Restart;
 import io.stackctl.spec.Rollout;
-import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /** Converts update, rollback and restart policies. */
 final class RolloutConverter {
@@ -59,16 +59,19 @@ final class RolloutConverter {
     }
 
     /** Uses {@code deploy.restart_policy}, then the legacy {@code restart}, then the default. */
-    static Restart restart(Service service, boolean scheduled) {
+    static Restart restart(Service service, ComposeDialect dialect) {
+        boolean asDocker = dialect == ComposeDialect.DOCKER_STACK;
+        Restart defaults = !asDocker && service.schedule().isPresent() ? Defaults.SCHEDULED_RESTART : Defaults.RESTART;
         return service.deploy()
                 .restartPolicy()
                 .map(RolloutConverter::restart)
-                .orElseGet(() -> service.restart()
+                .or(() -> service.restart()
                         .map(Located::value)
                         .flatMap(LegacyRestart::parse)
-                        .filter(legacy -> !scheduled || legacy.condition().isPresent())
-                        .map(RolloutConverter::restart)
-                        .orElse(scheduled ? Defaults.SCHEDULED_RESTART : Defaults.RESTART));
+                        .flatMap(RolloutConverter::restart)
+                        // docker stack ignores `restart: no`.
+                        .filter(legacy -> !asDocker || legacy.condition() != Restart.Condition.NONE))
+                .orElse(defaults);
     }
 
     private static Restart restart(Deploy.RestartPolicy policy) {
@@ -83,11 +86,10 @@ final class RolloutConverter {
                 policy.window().map(Located::value).orElse(defaults.window()));
     }
 
-    private static Restart restart(LegacyRestart legacy) {
+    private static Optional<Restart> restart(LegacyRestart legacy) {
         Restart defaults = Defaults.RESTART;
-        Duration delay = defaults.delay();
-        return new Restart(
-                legacy.condition().orElse(defaults.condition()), delay, legacy.attempts(), defaults.window());
+        return legacy.condition()
+                .map(condition -> new Restart(condition, defaults.delay(), legacy.attempts(), defaults.window()));
     }
 
     /** Clamps a count to the int range. */

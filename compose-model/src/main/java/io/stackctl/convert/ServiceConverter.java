@@ -65,10 +65,7 @@ final class ServiceConverter {
                 containers.convert(service),
                 mode(deploy),
                 new Resources(limit(deploy.limits()), reservation(deploy.reservations())),
-                RolloutConverter.restart(
-                        service,
-                        dialect != ComposeDialect.DOCKER_STACK
-                                && service.schedule().isPresent()),
+                RolloutConverter.restart(service, dialect),
                 RolloutConverter.update(deploy, dialect),
                 RolloutConverter.rollback(deploy, dialect),
                 placement(deploy.placement(), service.access()),

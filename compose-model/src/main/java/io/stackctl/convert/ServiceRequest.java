@@ -125,7 +125,7 @@ final class ServiceRequest {
         });
     }
 
-    /** Adds {@code RestartPolicy}. For {@code restart: no} the request has none, so the manager's default applies. */
+    /** Adds {@code RestartPolicy}. If {@code restart} is ignored, the request has none, so the manager's default applies. */
     private void restart(ObjectNode task) {
         Restart restart = spec.restart();
         if (deploy.restartPolicy().isPresent()) {
@@ -140,6 +140,7 @@ final class ServiceRequest {
         service.restart()
                 .flatMap(text -> LegacyRestart.parse(text.value()))
                 .flatMap(LegacyRestart::condition)
+                .filter(condition -> condition == restart.condition())
                 .ifPresent(condition -> {
                     ObjectNode body = task.putObject("RestartPolicy");
                     body.put("Condition", SpecDetails.word(condition));

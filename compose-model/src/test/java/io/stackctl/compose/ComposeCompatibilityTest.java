@@ -290,6 +290,24 @@ class ComposeCompatibilityTest {
         });
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            init: true                                 | NONE
+            deploy: {mode: global}                     | NONE
+            deploy: {mode: replicated-job}             | NONE
+            deploy: {restart_policy: {condition: any}} | ANY
+            """)
+    void onlyDockerStackIgnoresThatAServiceRefusesRestarts(String lines, Restart.Condition condition) {
+        String file = web("restart: 'no'\n    " + lines);
+
+        var result = read(file);
+
+        assertThat(result.first().restart().condition()).isEqualTo(condition);
+        assertThat(result.warnings()).isEmpty();
+        assertThat(read(file, ComposeDialect.DOCKER_STACK).first().restart().condition())
+                .isEqualTo(Restart.Condition.ANY);
+    }
+
     @Test
     void aScheduledJobThatRefusesRestartsIsNotRestarted() {
         var result = read(web("x-schedule: '@daily'\n    restart: 'no'\n    deploy: {mode: replicated-job}"));

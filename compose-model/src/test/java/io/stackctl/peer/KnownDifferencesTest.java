@@ -190,7 +190,7 @@ class KnownDifferencesTest {
                         Set.of(INVALID_VOLUME),
                         Set.of(INVALID_VOLUME)),
                 difference("`${A:+b}`, `${A+b}`", web("user: 'a${A:+b}'"), Set.of(INVALID_VARIABLE), Set.of()),
-                difference("`restart: no`", web("restart: 'no'"), Set.of(IGNORED_KEY), Set.of(IGNORED_KEY)),
+                difference("`restart: no`", web("restart: 'no'"), Set.of(IGNORED_KEY), Set.of(NOW_HONOURED)),
                 difference(
                         "`depends_on`", web("depends_on: [db]\n  db: {image: redis}"), Set.of(IGNORED_KEY), Set.of()),
                 difference(
