@@ -110,8 +110,8 @@ public final class Limits {
     /** The maximum number of node-local volumes whose location is recorded. */
     public static final int VOLUMES = 100_000;
 
-    /** The maximum number of network-backed volumes that one node reports. */
-    public static final int SHARED_VOLUMES = 1_000;
+    /** The maximum number of network-backed volumes, and of local ones, that one node reports. */
+    public static final int REPORTED_VOLUMES = 1_000;
 
     /** When a volume records the data location of this many replicas, the entries of removed services are dropped. */
     public static final int VOLUME_CLAIMS = 1_000;

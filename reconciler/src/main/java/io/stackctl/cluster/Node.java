@@ -135,6 +135,7 @@ public record Node(
      * @param syncError why the node does not apply DNS and load balancer updates; empty if the node is in sync
      * @param version the daemon's version; empty if it is unknown
      * @param tooLargeToDouble the services for which it lacks the memory to run a second copy of a task
+     * @param unrecordedVolumes the named volumes on its disk of which the cluster has no record, such as those of Compose
      */
     public record Description(
             String hostname,
@@ -151,11 +152,13 @@ public record Node(
             List<AttachedContainer> attached,
             String syncError,
             String version,
-            List<ServiceId> tooLargeToDouble) {
+            List<ServiceId> tooLargeToDouble,
+            List<String> unrecordedVolumes) {
         public Description {
             generic = Immutable.sorted((Map<String, Long>) generic);
             attached = List.copyOf(attached);
             tooLargeToDouble = List.copyOf(tooLargeToDouble);
+            unrecordedVolumes = List.copyOf(unrecordedVolumes);
         }
 
         public Description(
@@ -181,6 +184,7 @@ public record Node(
                     List.of(),
                     "",
                     "",
+                    List.of(),
                     List.of());
         }
 
@@ -211,6 +215,10 @@ public record Node(
 
         public Description withTooLargeToDouble(List<ServiceId> services) {
             return NodeDescriptionCopy.of(this).tooLargeToDouble(services).build();
+        }
+
+        public Description withUnrecordedVolumes(List<String> names) {
+            return NodeDescriptionCopy.of(this).unrecordedVolumes(names).build();
         }
 
         public Description withVersion(String daemonVersion) {

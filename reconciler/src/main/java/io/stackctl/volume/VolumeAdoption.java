@@ -235,12 +235,20 @@ public record VolumeAdoption(List<Change> changes, List<String> notes, List<Stri
                             == 1);
         }
 
-        /** An external volume is expected to exist, so its data may well be on a node that could not be asked. */
+        /** A node that could not be asked may well have the data of a volume that it last reported, or of an external one. */
         private void reportUnresponsiveNodes(
                 String name, List<VolumeUse> uses, SortedSet<NodeId> allowed, boolean exists) {
             var unresponsive = new TreeSet<>(allowed);
             unresponsive.removeAll(reports.nodes().keySet());
             if (unresponsive.isEmpty()) {
+                return;
+            }
+            var holders = new TreeSet<>(unresponsive);
+            holders.removeIf(node -> !hasReported(node, name));
+            if (!holders.isEmpty() && !exists && holders.stream().noneMatch(this::countsAsWorking)) {
+                refusals.add("volume " + name + " exists only on " + VolumeReasons.names(state, holders)
+                        + ", which did not respond; bring the node back, or start with an empty volume: run `docker volume create "
+                        + name + "` on another node, and run the command again");
                 return;
             }
             var unknown =
@@ -259,6 +267,13 @@ public record VolumeAdoption(List<Change> changes, List<String> notes, List<Stri
                         + "; bring the node back, or start with an empty volume: run `docker volume create " + name
                         + "` on another node, and run the command again");
             }
+        }
+
+        private boolean hasReported(NodeId id, String volume) {
+            return state.nodes()
+                    .get(id)
+                    .filter(node -> node.description().unrecordedVolumes().contains(volume))
+                    .isPresent();
         }
 
         private boolean countsAsWorking(NodeId id) {

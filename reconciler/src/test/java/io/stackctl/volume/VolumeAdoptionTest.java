@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /** Volumes that the engines have and the cluster does not know, on three nodes. */
 class VolumeAdoptionTest {
+    private List<String> lastReported = List.of();
 
     @Test
     void aNodeThatDoesNotRespondHoldsUpOnlyAVolumeThatNoOtherNodeHas() {
@@ -58,6 +59,26 @@ class VolumeAdoptionTest {
     }
 
     @Test
+    void aVolumeThatOnlyADeadNodeHasIsNotStartedEmptyUntilAnotherNodeHasOne() {
+        var stack = Map.of(Namespace.LABEL, "a");
+        lastReported = List.of("rows");
+
+        assertThat(adopt(stack, Map.of(), Node.State.DOWN).refusals())
+                .singleElement()
+                .asString()
+                .contains("volume rows exists only on n2", "docker volume create rows");
+        for (var found : List.of(EngineVolumeState.DATA, EngineVolumeState.EMPTY)) {
+            assertThat(adopt(stack, Map.of("rows", found), Node.State.DOWN).refusals())
+                    .isEmpty();
+        }
+        // The search waits for a node that is not marked down.
+        assertThat(adopt(stack, Map.of()).unsearched()).hasSize(1);
+
+        lastReported = List.of("other");
+        assertThat(adopt(stack, Map.of(), Node.State.DOWN).refusals()).isEmpty();
+    }
+
+    @Test
     void aVolumeOnSharedStorageGetsNoLocation() {
         assertThat(adopt(Map.of(), Map.of("rows", EngineVolumeState.SHARED)))
                 .isEqualTo(new VolumeAdoption(List.of(), List.of(), List.of(), List.of()));
@@ -74,7 +95,9 @@ class VolumeAdoptionTest {
         found.put(new NodeId("n0"), new TreeMap<>());
         found.put(new NodeId("n1"), new TreeMap<>(onSecondNode));
         var cluster = new Deploys("n0", "n1", "n2");
-        cluster.change(new Change.PutNode(Deploys.node("n2").with(new Node.NodeStatus(silent, "", ""), Instant.EPOCH)));
+        Node third = Deploys.node("n2").with(new Node.NodeStatus(silent, "", ""), Instant.EPOCH);
+        cluster.change(
+                new Change.PutNode(third.with(third.description().withUnrecordedVolumes(lastReported), Instant.EPOCH)));
         var spec = Specs.labels(Specs.service("db"), Namespace.LABEL, "a").withMode(new Mode.Replicated(1));
         var mount = new MountSpec.Volume(
                 Optional.of("rows"), "/data", false, false, Optional.empty(), new TreeMap<>(labels), Optional.empty());

@@ -80,6 +80,34 @@ class ClusterVolumeRecordsTest {
     }
 
     @Test
+    void aVolumeThatOnlyADeadNodeHasIsNotStartedEmpty() {
+        String stack = STACK.formatted(TestImages.IDLE, "replicated", "{}");
+        write(worker, "moved_data", "worker");
+        // A daemon lists its volumes when it starts, and otherwise only at an interval.
+        worker.restartDaemon();
+        worker.awaitDaemon();
+        cluster.awaitWhole();
+        cluster.deployed(manager, "reported", STACK.formatted(TestImages.IDLE, "global", "{}"));
+        manager.good("rm", "--volumes", "--yes", "reported");
+        worker.daemon().kill();
+        try {
+            cluster.awaitDown(manager, worker);
+            var refused = cluster.deploy(manager, "moved", stack);
+            assertThat(refused.code()).as(refused.all()).isEqualTo(1);
+            assertThat(refused.err()).contains("volume moved_data exists only on " + worker.name());
+
+            cluster.deployed(manager, "fresh", stack);
+        } finally {
+            worker.startDaemon();
+            worker.awaitDaemon();
+            cluster.awaitWhole();
+        }
+        cluster.deployed(manager, "moved", stack);
+        assertThat(read("moved_db")).isEqualTo("worker");
+        manager.good("rm", "--volumes", "--yes", "moved", "fresh");
+    }
+
+    @Test
     void anExistingVolumeIsUsedAndNeverReplacedUnnoticed() {
         var stack = STACK.formatted(TestImages.IDLE, "replicated", "{external: true, name: rows}");
         write(worker, "rows", "worker");

@@ -183,7 +183,8 @@ public final class IdleRuntime implements ContainerRuntime {
                 Immutable.emptyMap(),
                 false,
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                List.of());
     }
 
     @Override

@@ -115,13 +115,14 @@ final class NodeDescriber {
         try {
             var engine = runtime.describe();
             return new Node.Description(
-                    engine.hostname(),
-                    engine.platform(),
-                    engine.nanoCpus(),
-                    engine.memoryBytes(),
-                    engine.genericResources(),
-                    maxLogFormat,
-                    Optional.of(engine.engine()));
+                            engine.hostname(),
+                            engine.platform(),
+                            engine.nanoCpus(),
+                            engine.memoryBytes(),
+                            engine.genericResources(),
+                            maxLogFormat,
+                            Optional.of(engine.engine()))
+                    .withUnrecordedVolumes(engine.localVolumes());
         } catch (RuntimeFailure _) {
             return new Node.Description(
                     read(HOST_NAME).strip(),

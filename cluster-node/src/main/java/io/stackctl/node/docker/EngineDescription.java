@@ -4,6 +4,7 @@ import io.stackctl.cluster.Node;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Platform;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -17,6 +18,7 @@ import java.util.SortedMap;
  * @param swarm whether the engine is in swarm mode
  * @param rootDirectory where the engine stores containers and volumes; empty if it does not report that
  * @param imageDirectory where it stores images, which may be the same directory
+ * @param localVolumes the names of the named volumes on the host's disk
  */
 public record EngineDescription(
         Node.Engine engine,
@@ -27,8 +29,10 @@ public record EngineDescription(
         SortedMap<String, Long> genericResources,
         boolean swarm,
         Optional<Path> rootDirectory,
-        Optional<Path> imageDirectory) {
+        Optional<Path> imageDirectory,
+        List<String> localVolumes) {
     public EngineDescription {
         genericResources = Immutable.sorted((Map<String, Long>) genericResources);
+        localVolumes = List.copyOf(localVolumes);
     }
 }

@@ -15,7 +15,8 @@ import tools.jackson.databind.JsonNode;
 public final class EngineReader {
     private EngineReader() {}
 
-    public static EngineDescription read(JsonNode info, ApiVersion version, List<String> sharedVolumes) {
+    public static EngineDescription read(
+            JsonNode info, ApiVersion version, List<String> sharedVolumes, List<String> localVolumes) {
         var engine = new Node.Engine(
                 info.path("ServerVersion").asString(""),
                 version.toString(),
@@ -37,7 +38,8 @@ public final class EngineReader {
                 List.of("active", "locked", "pending")
                         .contains(info.path("Swarm").path("LocalNodeState").asString("")),
                 rootDirectory,
-                rootDirectory.map(root -> ImageDirectory.find(info, root, Path.of("/"))));
+                rootDirectory.map(root -> ImageDirectory.find(info, root, Path.of("/"))),
+                localVolumes);
     }
 
     /**

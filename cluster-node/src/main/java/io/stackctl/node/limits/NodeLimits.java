@@ -9,6 +9,9 @@ public final class NodeLimits {
     /** Maximum size in bytes of a node description, most of which is engine labels. */
     public static final int MAX_DESCRIPTION_BYTES = 32 << 10;
 
+    /** How many characters of a node's unrecorded volume names the cluster stores. They do not count as part of its description. */
+    public static final int MAX_UNRECORDED_VOLUME_CHARACTERS = 8 << 10;
+
     /** Maximum length of a host name. */
     public static final int MAX_HOSTNAME_LENGTH = 255;
 

@@ -85,6 +85,7 @@ class TaskNamesTest {
                         List.of(),
                         "",
                         "",
+                        List.of(),
                         List.of()),
                 Instant.EPOCH)));
 

@@ -88,6 +88,7 @@ public final class ReleasedSamples {
                 old.attached(),
                 old.syncError(),
                 old.version(),
+                List.of(),
                 List.of());
     }
 }

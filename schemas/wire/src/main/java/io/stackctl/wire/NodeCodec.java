@@ -137,6 +137,7 @@ public final class NodeCodec {
                 .setHeapBytes(description.heapBytes())
                 .setServiceAddresses(description.serviceAddresses())
                 .setSyncError(description.syncError())
+                .addAllUnrecordedVolumes(description.unrecordedVolumes())
                 .setVersion(description.version());
         description
                 .engine()
@@ -206,7 +207,8 @@ public final class NodeCodec {
                                 container.getNamesList())),
                 message.getSyncError(),
                 message.getVersion(),
-                Decoding.each(message.getTooLargeToDoubleList(), ServiceId::new));
+                Decoding.each(message.getTooLargeToDoubleList(), ServiceId::new),
+                message.getUnrecordedVolumesList());
     }
 
     private static HostNetworksMessage.Builder networks(HostNetworks networks) {

@@ -301,6 +301,7 @@ public final class FaultInjector {
                 List.of(),
                 "",
                 "",
+                List.of(),
                 List.of());
     }
 

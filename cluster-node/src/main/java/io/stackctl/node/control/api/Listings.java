@@ -167,7 +167,7 @@ public final class Listings {
                 .addAllNodes(state.nodes()
                         .values()
                         .filter(node -> node.role() == Node.Role.MANAGER)
-                        .map(NodeCodec::toMessage)
+                        .map(Listings::forClients)
                         .toList())
                 .build();
     }
@@ -301,6 +301,13 @@ public final class Listings {
     }
 
     private List<NodeMessage> nodes() {
-        return state.nodes().values().map(NodeCodec::toMessage).toList();
+        return state.nodes().values().map(Listings::forClients).toList();
+    }
+
+    /** Every role may list the nodes, but not the volumes of other stacks. */
+    private static NodeMessage forClients(Node node) {
+        NodeMessage.Builder message = NodeCodec.toMessage(node).toBuilder();
+        message.getDescriptionBuilder().clearUnrecordedVolumes();
+        return message.build();
     }
 }

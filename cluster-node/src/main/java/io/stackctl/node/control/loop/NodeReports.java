@@ -8,6 +8,7 @@ import io.stackctl.cluster.NodeCondition;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.reason.SyncState;
 import io.stackctl.node.io.Strings;
+import io.stackctl.node.limits.NodeLimits;
 import io.stackctl.wire.ConditionReport;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -39,23 +40,23 @@ final class NodeReports {
      * after the first format. A daemon that was not downgraded sends its full description right afterward. Keep the
      * known values until then, or every new session would briefly disconnect the node from the overlay networks.
      */
-    private static Node.Description mergeHello(Node.Description existing, Node.Description reported) {
-        if (reported.maxLogFormat() < existing.maxLogFormat()) {
-            return reported;
+    private static Node.Description mergeHello(Node.Description existing, Node.Description hello) {
+        if (hello.maxLogFormat() < existing.maxLogFormat()) {
+            return hello.withUnrecordedVolumes(List.of());
         }
+        var reported = hello.withTooLargeToDouble(existing.tooLargeToDouble())
+                .withUnrecordedVolumes(existing.unrecordedVolumes());
         if (reported.dataPath().isEmpty()) {
             return reported.with(existing.dataPath())
                     .withServiceAddresses(existing.serviceAddresses())
                     .with(existing.networks())
                     .withAttached(existing.attached())
                     .withSyncError(existing.syncError())
-                    .withVersion(existing.version())
-                    .withTooLargeToDouble(existing.tooLargeToDouble());
+                    .withVersion(existing.version());
         }
         boolean bypassChosen =
                 existing.dataPath().filter(DataPath::bypassChosen).isPresent();
-        return reported.with(reported.dataPath().map(path -> path.withBypassChosen(bypassChosen)))
-                .withTooLargeToDouble(existing.tooLargeToDouble());
+        return reported.with(reported.dataPath().map(path -> path.withBypassChosen(bypassChosen)));
     }
 
     /**
@@ -85,11 +86,31 @@ final class NodeReports {
                 .toList();
     }
 
-    static List<Change> descriptionReported(ClusterState state, NodeId id, Node.Description description, Instant now) {
-        return state.nodes().get(id).stream()
-                .filter(node -> !node.description().equals(description))
-                .<Change>map(node -> new Change.PutNode(node.with(description, now)))
-                .toList();
+    /** A node whose engine is down cannot list its volumes, so it keeps the known ones. */
+    static List<Change> descriptionReported(ClusterState state, NodeId id, Node.Description reported, Instant now) {
+        Optional<Node> node = state.nodes().get(id);
+        if (node.isEmpty()) {
+            return List.of();
+        }
+        Node.Description stored = node.get().description();
+        List<String> volumes = (reported.engine().isPresent() ? reported : stored).unrecordedVolumes();
+        Node.Description next = reported.withUnrecordedVolumes(unrecorded(state, volumes));
+        return next.equals(stored)
+                ? List.of()
+                : List.of(new Change.PutNode(node.get().with(next, now)));
+    }
+
+    /** Omits the recorded volumes, so that those of the cluster's own tasks cause no write. */
+    private static List<String> unrecorded(ClusterState state, List<String> volumes) {
+        var kept = new ArrayList<String>();
+        int room = NodeLimits.MAX_UNRECORDED_VOLUME_CHARACTERS;
+        for (String name : volumes) {
+            if (!name.isEmpty() && name.length() <= room && !state.volumes().contains(name)) {
+                kept.add(name);
+                room -= name.length();
+            }
+        }
+        return kept;
     }
 
     /** A condition's start time comes from the leader's clock, because the node's clock may be the problem. */

@@ -72,6 +72,7 @@ public record JoinNode(
                 List.of(),
                 "",
                 "",
+                List.of(),
                 List.of());
         var tooSmall = role == Node.Role.MANAGER
                 ? ContentBudget.heapTooSmallReason(state, description)

@@ -303,9 +303,10 @@ public final class AgentService extends AgentsGrpc.AgentsImplBase {
          */
         private static Node.Description description(NodeDescriptionMessage reported)
                 throws StatusException, DecodeException {
-            if (reported.getSerializedSize() > NodeLimits.MAX_DESCRIPTION_BYTES) {
+            int size = reported.toBuilder().clearUnrecordedVolumes().build().getSerializedSize();
+            if (size > NodeLimits.MAX_DESCRIPTION_BYTES) {
                 throw Status.INVALID_ARGUMENT
-                        .withDescription("the node's description is " + reported.getSerializedSize()
+                        .withDescription("the node's description is " + size
                                 + " bytes, but the limit is " + NodeLimits.MAX_DESCRIPTION_BYTES
                                 + " bytes: its Docker Engine may have too many labels, or labels that are too long")
                         .asException();

@@ -45,7 +45,7 @@ import io.stackctl.node.docker.network.HiddenNetworks;
 import io.stackctl.node.docker.network.LegacyMacInterfaces;
 import io.stackctl.node.docker.volume.DockerVolumes;
 import io.stackctl.node.docker.volume.ExistingVolumes;
-import io.stackctl.node.docker.volume.SharedVolumes;
+import io.stackctl.node.docker.volume.VolumeInventory;
 import io.stackctl.spec.StoredReference;
 import io.stackctl.spec.Subnet;
 import io.stackctl.text.ImageName;
@@ -89,7 +89,7 @@ public final class DockerRuntime implements ContainerRuntime {
     private final EngineHttp lookupHttp;
 
     private final KnownManifests manifests;
-    private final SharedVolumes sharedVolumes;
+    private final VolumeInventory inventory;
     private final Owner owner;
     private final ContainerPauses pauses;
     private final LogRotation rotation = new LogRotation(Path.of("/proc"));
@@ -110,7 +110,7 @@ public final class DockerRuntime implements ContainerRuntime {
         this.lookupHttp = http.separatePool(EngineLimits.MAX_LONG_CALLS);
         this.manifests = new KnownManifests(lookupHttp);
         this.pauses = new ContainerPauses(stopHttp, paused);
-        this.sharedVolumes = new SharedVolumes(http);
+        this.inventory = new VolumeInventory(http);
         this.owner = owner;
         this.networks = new EngineNetworks(http, owner);
         this.interfaces = new LegacyMacInterfaces(http, owner);
@@ -120,7 +120,8 @@ public final class DockerRuntime implements ContainerRuntime {
     public EngineDescription describe() throws RuntimeFailure {
         var info = http.call(EngineCall.get("info").withTimeout(EngineLimits.DESCRIBE_TIMEOUT));
         resolver.refresh(info);
-        return EngineReader.read(info, http.apiVersion(), sharedVolumes.names());
+        VolumeInventory.Names volumes = inventory.names();
+        return EngineReader.read(info, http.apiVersion(), volumes.shared(), volumes.local());
     }
 
     @Override

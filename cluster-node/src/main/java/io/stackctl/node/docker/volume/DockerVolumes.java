@@ -46,8 +46,12 @@ public final class DockerVolumes implements EngineVolumes {
 
     @Override
     public List<Volume> list() throws RuntimeFailure {
-        return http.call(EngineCall.get("volumes"))
-                .path("Volumes")
+        return named(http.call(EngineCall.get("volumes")));
+    }
+
+    /** Returns the listed volumes, except the anonymous ones and the daemon's own directories. */
+    static List<Volume> named(JsonNode listing) {
+        return listing.path("Volumes")
                 .valueStream()
                 .map(DockerVolumes::read)
                 .filter(volume -> !ANONYMOUS.matcher(volume.name()).matches())

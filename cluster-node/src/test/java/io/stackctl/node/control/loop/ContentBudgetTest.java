@@ -65,6 +65,7 @@ class ContentBudgetTest {
                 List.of(),
                 "",
                 "",
+                List.of(),
                 List.of());
         return new Node(
                 new NodeId(hostname),

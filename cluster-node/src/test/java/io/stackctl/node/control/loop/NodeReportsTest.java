@@ -10,6 +10,7 @@ import io.stackctl.cluster.ClusterSettings;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.DataPath;
 import io.stackctl.cluster.Feature;
+import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.NetworkId;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeCondition;
@@ -18,6 +19,7 @@ import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.reason.Advice;
 import io.stackctl.event.ClusterEvents;
 import io.stackctl.fixtures.NodeBuilder;
+import io.stackctl.node.limits.NodeLimits;
 import io.stackctl.node.store.LogFormat;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.wire.ConditionReport;
@@ -100,7 +102,8 @@ class NodeReportsTest {
         var full = NodeBuilder.withLogFormat(NODE, LogFormat.HIGHEST)
                 .description()
                 .with(Optional.of(path))
-                .withTooLargeToDouble(List.of(new ServiceId("shop")));
+                .withTooLargeToDouble(List.of(new ServiceId("shop")))
+                .withUnrecordedVolumes(List.of("rows"));
         state = state.with(NodeReports.descriptionReported(state, NODE.id(), full, now));
         var hello = NodeCodec.fromMessage(
                 FieldFormats.withoutNewerFields(NodeCodec.toMessage(full), Feature.MINIMUM_FORMAT));
@@ -111,9 +114,40 @@ class NodeReportsTest {
     }
 
     @Test
+    void onlyUnrecordedVolumesAreStoredAndTheyOutlastAnOutageOfTheEngine() {
+        state = state.with(List.of(new Change.PutVolume(LocalVolume.named("own"))));
+        assertThat(NodeReports.descriptionReported(
+                        state, NODE.id(), NODE.description().withUnrecordedVolumes(List.of("own")), now))
+                .isEmpty();
+
+        var listed = NODE.description().withUnrecordedVolumes(List.of("own", "rows"));
+        var withoutEngine = new Node.Description(
+                listed.hostname(), listed.platform(), 1, 1, listed.generic(), listed.maxLogFormat(), Optional.empty());
+        for (var description : List.of(listed, withoutEngine)) {
+            state = state.with(NodeReports.descriptionReported(state, NODE.id(), description, now));
+            assertThat(state.nodes().get(NODE.id()).orElseThrow().description().unrecordedVolumes())
+                    .containsExactly("rows");
+        }
+    }
+
+    @Test
+    void theStoredVolumeNamesAreLimited() {
+        var names = Stream.iterate(0, index -> index + 1)
+                .limit(1_000)
+                .map("%064d"::formatted)
+                .toList();
+
+        state = state.with(NodeReports.descriptionReported(
+                state, NODE.id(), NODE.description().withUnrecordedVolumes(names), now));
+
+        assertThat(state.nodes().get(NODE.id()).orElseThrow().description().unrecordedVolumes())
+                .isEqualTo(names.subList(0, NodeLimits.MAX_UNRECORDED_VOLUME_CHARACTERS / 64));
+    }
+
+    @Test
     void theMergeOfAHelloKnowsEveryNewerField() {
         assertThat(newerFields(NodeDescriptionMessage.getDescriptor()))
-                .containsExactlyInAnyOrder("bypass_chosen", "too_large_to_double");
+                .containsExactlyInAnyOrder("bypass_chosen", "too_large_to_double", "unrecorded_volumes");
     }
 
     private static Stream<String> newerFields(Descriptor type) {
