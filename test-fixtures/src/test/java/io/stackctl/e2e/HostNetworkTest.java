@@ -176,7 +176,7 @@ class HostNetworkTest {
                 "the clone is suspended again",
                 LIMIT,
                 () -> linesOf(spare.log()).stream()
-                                .filter(line -> line.contains(suspended))
+                                .filter(line -> line.contains("This node is suspended") && line.contains(suspended))
                                 .count()
                         == 2);
 

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -105,31 +106,45 @@ class HostRemediesTest {
     void filesThatADeployWouldDiscardAreCopiedOut(@TempDir Path project) throws IOException {
         Files.writeString(Files.createDirectory(project.resolve("pages")).resolve("start"), "start");
         String upload = "{type: bind, source: ./pages, target: /pages, x-bind: upload}";
-        assertThat(SoakCluster.cli(manager, command("deploy --project", project, upload, ""))
+        assertThat(SoakCluster.cli(manager, command("deploy --project", project, upload))
                         .all())
                 .startsWith("exit code 0");
         manager.good("exec", "wiki_app.2", "sh", "-c", "echo written > /pages/own");
 
-        String plan = SoakCluster.cli(manager, command("diff --project", project, "./pages:/pages", ""))
+        String plan = SoakCluster.cli(manager, command("diff --project", project, "./pages:/pages"))
                 .all();
         manager.good(PrintedCommand.in(plan, "cp", "SLOT -> 2", "DIRECTORY -> " + project.resolve("saved")));
         assertThat(project.resolve("saved/own")).hasContent("written");
 
         manager.good("rm", "wiki");
-        manager.good(command("deploy", project, "/store", ""));
-        manager.good("exec", "wiki_app", "sh", "-c", "echo rows > /store/rows");
-        plan = manager.run(command("diff", project, "/store", "environment: [RELEASE=2]"))
-                .all();
-        manager.good(PrintedCommand.in(plan, "cp", "/store . -> /store " + project));
-        assertThat(project.resolve("store/rows")).hasContent("rows");
     }
 
-    private static String[] command(String verb, Path project, String mount, String settings) throws IOException {
+    @Test
+    void theDataThatAnUpdateOfAStandaloneServiceWouldDiscardIsCopiedOut(@TempDir Path directory) {
+        String create = "service create --no-resolve-image --name rows --stop-grace-period 1ms --update-monitor 1s"
+                + " --mount type=volume,target=/store " + TestImages.IDLE + " sh -c";
+        manager.good(
+                Stream.concat(Stream.of(create.split(" ", -1)), Stream.of("echo rows > /store/rows; exec sleep 1000"))
+                        .toArray(String[]::new));
+
+        // An update passes until the node has reported the data, which each new task writes again.
+        CliRun refusal = Await.value(
+                "an update is refused",
+                LabCluster.LIMIT,
+                () -> Optional.of(manager.run("service", "update", "--force", "rows"))
+                        .filter(update -> update.code() == 8));
+
+        manager.good(PrintedCommand.in(refusal.all(), "cp", "/store . -> /store " + directory));
+        assertThat(directory.resolve("store/rows")).hasContent("rows");
+        manager.good("service", "rm", "rows");
+    }
+
+    private static String[] command(String verb, Path project, String mount) throws IOException {
         Path file = Files.writeString(project.resolve("compose.yml"), """
                 services:
                   app: {image: '%s', network_mode: none, stop_grace_period: 1ms, x-drain: 0s, volumes: [%s],
-                    deploy: {replicas: 2, update_config: {monitor: 1ms}}, %s}
-                """.formatted(TestImages.IDLE, mount, settings));
+                    deploy: {replicas: 2, update_config: {monitor: 1ms}}}
+                """.formatted(TestImages.IDLE, mount));
         return (verb + " --resolve-image never -c " + file + " wiki").split(" ", -1);
     }
 
