@@ -44,6 +44,15 @@ class ReleasedNodesTest {
               order: "stop-first"
             """.indent(6);
 
+    private static final String SCHEDULED_JOB = "      mode: \"replicated-job\"\n      replicas: 1\n";
+
+    /** Releases before 2.0.0 stored this default of a scheduled job. A file without it retries no run. */
+    private static final String STORED_RETRIES = """
+            restart_policy:
+              condition: "any"
+              delay: "5s"
+            """.indent(6);
+
     /** Creates the image that the stacks name, and their volumes with a file that holds the volume's name. */
     private static final String ENGINE = """
             docker create --name template test/idle:1 sh -c 'mkdir -p /site; echo ok > /site/index.html; exec httpd -f -p 8080 -h /site'
@@ -69,7 +78,8 @@ class ReleasedNodesTest {
     })
     void theStacksAreUnchangedAndTheirServicesFindTheirVolumes(String commit, String service, boolean hasProject)
             throws IOException {
-        var recorded = Files.readString(RELEASED.resolve(commit).resolve("expected.txt"));
+        var recorded = Files.readString(RELEASED.resolve(commit).resolve("expected.txt"))
+                .replace(SCHEDULED_JOB, SCHEDULED_JOB + STORED_RETRIES);
         var expected = recorded.contains("rollback_config:")
                 ? recorded
                 : recorded.replace(START_FIRST, START_FIRST + STORED_ROLLBACK);

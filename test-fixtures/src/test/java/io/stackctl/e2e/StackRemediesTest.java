@@ -142,7 +142,9 @@ class StackRemediesTest {
         assertThat(host.containers(web)).isEmpty();
 
         host.good(release("app:1") + " -m first");
-        assertThat(host.follow(host.refused("rollback " + stack), "history")).contains("first");
+        host.follow(host.refused("rollback " + stack), "stop");
+        assertThat(host.containers(web)).isEmpty();
+        host.good("start " + stack);
         assertThat(host.follow(host.refused("rollback --to=-1 " + stack), "history"))
                 .contains("first");
         host.good(release("app:2"));
@@ -154,20 +156,25 @@ class StackRemediesTest {
     void aHangingPreDeployCommandIsCanceled() throws IOException {
         String hanging = "image: 'app:2', x-pre-deploy: migrate";
         host.good(web(hanging) + " --detach");
-        host.follow(host.refused("promote " + stack), "rm");
+        host.follow(host.refused("promote " + stack), "abort");
+        awaitEndOfPreDeployCommand();
 
         host.good(release("app:1"));
         host.good(web(hanging) + " --detach");
         host.follow(host.refused("promote " + stack), "abort");
         host.good(release("app:1"));
-        Await.until(
-                "the command has stopped",
-                LocalDaemon.LIMIT,
-                () -> host.containers(web + "-pre-deploy").isEmpty());
+        awaitEndOfPreDeployCommand();
         host.good("stop " + stack);
 
         host.follow(host.await("ps " + stack, "is stopped"), "start");
         assertRuns("app:1");
+    }
+
+    private void awaitEndOfPreDeployCommand() {
+        Await.until(
+                "the command has stopped",
+                LocalDaemon.LIMIT,
+                () -> host.containers(web + "-pre-deploy").isEmpty());
     }
 
     @Test
@@ -202,8 +209,7 @@ class StackRemediesTest {
     void aMisspelledExecIsCorrected() throws IOException {
         host.good(release("app:1"));
         // Every command of the fake engine exits with code 7 when its input ends.
-        assertThat(host.consult(
-                        host.refused("exec " + web + " -i cat"), "exec", "... " + web + " COMMAND -> " + web + " cat"))
+        assertThat(host.consult(host.refused("exec " + web + " -i cat"), "exec", "OPTIONS -> -i", "COMMAND -> cat"))
                 .isEqualTo("exit code 7\n");
         assertThat(host.consult(host.refused("exec " + web + " --"), "exec", "COMMAND -> cat", "exec -> exec -i"))
                 .isEqualTo("exit code 7\n");
@@ -224,7 +230,7 @@ class StackRemediesTest {
 
     @Test
     void aServiceJoinsAndLeavesANetwork() {
-        String network = host.good("network create edge");
+        String network = host.good("network create edge").lines().findFirst().orElseThrow();
         host.good("service create --no-resolve-image --replicas 0 --name alone app:1");
         host.follow(host.refused("network connect edge c1"), "service update", "SERVICE -> alone");
         assertThat(host.good("service inspect alone")).contains(network);
