@@ -87,6 +87,7 @@ class ClusterVolumeRecordsTest {
         worker.restartDaemon();
         worker.awaitDaemon();
         cluster.awaitWhole();
+        // The leader gets that list before the status of a later task on the node.
         cluster.deployed(manager, "reported", STACK.formatted(TestImages.IDLE, "global", "{}"));
         manager.good("rm", "--volumes", "--yes", "reported");
         worker.daemon().kill();
