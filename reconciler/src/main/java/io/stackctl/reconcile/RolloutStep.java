@@ -10,6 +10,7 @@ import io.stackctl.reconcile.DependencyGraph.Dependency;
 import io.stackctl.release.Release;
 import io.stackctl.rollout.PortReadiness;
 import io.stackctl.rollout.PortWarnings;
+import io.stackctl.rollout.ReplacedTasks;
 import io.stackctl.rollout.ReplacementBudget;
 import io.stackctl.rollout.ReplacementBudget.Updatable;
 import io.stackctl.rollout.RestartRules;
@@ -303,6 +304,9 @@ final class RolloutStep {
                 return;
             }
         }
+        if (!(outcome instanceof Progress.Paused) && awaitsReplacedTask()) {
+            return;
+        }
         PortWarnings.withWarnings(
                         draft.state(),
                         service,
@@ -311,6 +315,19 @@ final class RolloutStep {
                         targets.warning())
                 .forEach(draft::put);
         draft.put(List.of(new Change.PutService(service.with(outcome))));
+    }
+
+    /** A node that is lost or out of sync cannot be told to stop its task. */
+    private boolean awaitsReplacedTask() {
+        var replaced = new ReplacedTasks(draft.spec(service), rolling);
+        return slots.all().stream()
+                .map(SlotRolloutState::slotTasks)
+                .flatMap(slotTasks -> ReplacedTasks.stoppingIn(slotTasks).stream()
+                        .filter(old -> OutdatedTasks.isOutdated(draft, service, old)
+                                && !draft.isLost(old.node())
+                                && !draft.outOfSync(old.node().orElseThrow()))
+                        .flatMap(old -> replaced.awaitedUntil(slotTasks, old, draft.spec(old)).stream()))
+                .anyMatch(limit -> !SlotRolloutStates.hasPassed(draft, service, limit));
     }
 
     /** A new task gets traffic before it listens if no other serves, so its ports are judged only now. */

@@ -13,7 +13,9 @@ import io.stackctl.cluster.reason.WaitReason;
 import io.stackctl.report.WaitAdvice.Topic;
 import io.stackctl.rollout.PortWaits;
 import io.stackctl.rollout.ProgressDeadline;
+import io.stackctl.rollout.ReplacedTasks;
 import io.stackctl.rollout.ReplacementBudget;
+import io.stackctl.rollout.ServiceVerdict;
 import io.stackctl.rollout.SlotHealth;
 import io.stackctl.rollout.SlotWait;
 import io.stackctl.rollout.TargetWait;
@@ -115,12 +117,13 @@ public record RolloutWaits(StackStatus status, Optional<StackRevision> revision)
                 .isPresent();
     }
 
-    /** Whether a rollout may not start its next task yet, for a reason that has a time limit of its own. */
+    /** Whether a rollout may not start its next task or end yet, for a reason that has a time limit of its own. */
     public boolean defersStart() {
         return status.services().stream()
                 .anyMatch(service -> service.service().progress() instanceof Progress.Rolling rolling
                         && (delayEnd(service, rolling).isPresent()
                                 || waitsForDependency(service, new TreeSet<>())
+                                || replacedTaskWait(service, rolling).isPresent()
                                 || SlotTasks.all(service.tasks()).stream()
                                         .anyMatch(slotTasks -> isDeferred(service, slotTasks))));
     }
@@ -225,7 +228,26 @@ public record RolloutWaits(StackStatus status, Optional<StackRevision> revision)
                         .flatMap(slotTasks -> monitorWait(service, rolling, slotTasks).stream())
                         .findFirst())
                 .or(() -> delayEnd(service, rolling)
-                        .map(end -> "the delay before the next replica ends in " + until(end)));
+                        .map(end -> "the delay before the next replica ends in " + until(end)))
+                .or(() -> replacedTaskWait(service, rolling));
+    }
+
+    private Optional<String> replacedTaskWait(ServiceState service, Progress.Rolling rolling) {
+        var replaced = new ReplacedTasks(service.spec(), rolling);
+        ServiceSpec outgoing = service.previousSpec().orElse(service.spec());
+        return SlotTasks.all(service.tasks()).stream()
+                .filter(slotTasks -> ServiceVerdict.currentTask(slotTasks).serving() instanceof Serving.InRotation)
+                .flatMap(slotTasks -> ReplacedTasks.stoppingIn(slotTasks).stream()
+                        .filter(old ->
+                                TaskDescriptions.downNode(old, status.nodes()).isEmpty()
+                                        && replaced.awaitedUntil(slotTasks, old, outgoing)
+                                                .filter(status.at()::isBefore)
+                                                .isPresent()))
+                .findFirst()
+                .map(old -> label(old) + " is replaced, but its old task "
+                        + (old.serving() instanceof Serving.Draining draining
+                                ? "drains for another " + until(draining.until())
+                                : "has not exited yet"));
     }
 
     private static boolean isOnLostNode(SlotTasks slotTasks) {

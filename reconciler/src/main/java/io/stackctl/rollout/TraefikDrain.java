@@ -6,6 +6,7 @@ import io.stackctl.spec.ServiceSpec;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 
 /** Keeps a replaced task running until Traefik's swarm provider, which calls tasks directly, has refreshed its list of them. */
@@ -14,7 +15,7 @@ public final class TraefikDrain {
     public static final Duration REFRESH = Duration.ofSeconds(15);
 
     /** Traefik may delay a new configuration by another 2 seconds. */
-    private static final Duration DRAIN = REFRESH.plusSeconds(5);
+    static final Duration DRAIN = REFRESH.plusSeconds(5);
 
     private TraefikDrain() {}
 
@@ -34,23 +35,32 @@ public final class TraefikDrain {
         return isRouted(next) && !(usesVirtualIp(old) && usesVirtualIp(next));
     }
 
-    /** Traefik exposes a service without {@code traefik.enable} by default. */
+    /** Whether the containers have labels for Traefik's Docker provider, which never uses the virtual IP. */
+    static boolean callsContainers(ServiceSpec spec) {
+        return enableTraefik(spec.container().labels());
+    }
+
     public static boolean isRouted(ServiceSpec spec) {
-        return flag(spec, "traefik.enable")
-                .orElseGet(() -> spec.labels().keySet().stream()
+        return enableTraefik(spec.labels());
+    }
+
+    /** Traefik exposes a service without {@code traefik.enable} by default. */
+    private static boolean enableTraefik(Map<String, String> labels) {
+        return flag(labels, "traefik.enable")
+                .orElseGet(() -> labels.keySet().stream()
                         .anyMatch(key -> key.toLowerCase(Locale.ROOT).startsWith("traefik.")));
     }
 
     /** The second label is that of Traefik 2. */
     private static boolean usesVirtualIp(ServiceSpec spec) {
         return spec.endpointMode() == EndpointMode.VIP
-                && flag(spec, "traefik.swarm.lbswarm")
-                        .or(() -> flag(spec, "traefik.docker.lbswarm"))
+                && flag(spec.labels(), "traefik.swarm.lbswarm")
+                        .or(() -> flag(spec.labels(), "traefik.docker.lbswarm"))
                         .orElse(false);
     }
 
-    private static Optional<Boolean> flag(ServiceSpec spec, String key) {
-        return spec.labels().entrySet().stream()
+    private static Optional<Boolean> flag(Map<String, String> labels, String key) {
+        return labels.entrySet().stream()
                 .filter(label -> label.getKey().equalsIgnoreCase(key))
                 .map(label ->
                         List.of("true", "t", "1").contains(label.getValue().toLowerCase(Locale.ROOT)))

@@ -62,12 +62,14 @@ class DefaultReleaseTest {
         ProgramImages.loadNamed(node.host(), "test/traefik:1");
         deploy(sites(1));
         var visitors = new TreeMap<String, Visitor>();
-        for (String site : List.of("checked", "unchecked", "swarm")) {
+        for (String site : List.of("checked", "unchecked", "swarm", "direct", "draining")) {
             visitors.put(site, visit(site));
         }
 
         String output = deploy(sites(2));
 
+        assertThat(visitors.keySet())
+                .allSatisfy(site -> assertThat(get(site)).as(site).isEqualTo("2 200"));
         var responses = new TreeMap<String, Map<String, Long>>();
         for (var visitor : visitors.entrySet()) {
             responses.put(visitor.getKey(), visitor.getValue().responses());
@@ -158,6 +160,15 @@ class DefaultReleaseTest {
                     <<: *server
                     deploy:
                       labels: [%7$s, traefik.swarm.lbswarm=true, traefik.swarm.network=site_default]
+                  direct:
+                    <<: *server
+                    deploy:
+                      labels: [%8$s, traefik.swarm.network=site_default]
+                  draining:
+                    <<: *server
+                    labels: [%9$s]
+                    x-drain: 1h
+                    deploy: {update_config: {order: start-first}}
                 """.formatted(
                         TestImages.BOX,
                         version,
@@ -165,7 +176,9 @@ class DefaultReleaseTest {
                         version == 1 ? "1s" : "8s",
                         route("checked"),
                         route("unchecked"),
-                        route("swarm"));
+                        route("swarm"),
+                        route("direct"),
+                        route("draining"));
     }
 
     private static String route(String site) {

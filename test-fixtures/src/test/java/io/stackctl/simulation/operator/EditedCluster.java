@@ -165,6 +165,9 @@ final class EditedCluster {
         world.invariants.add(log);
         world.invariants.add(witness);
         Duration duration = awaitEnd();
+        if (!isRollback && to.update().orderUnset() && world.calm) {
+            requireReplacedTasksEnded();
+        }
         List<String> warnings = world.tasks().stream()
                 .filter(Task::occupiesSlot)
                 .flatMap(task -> task.status().warnings().stream())
@@ -194,6 +197,27 @@ final class EditedCluster {
                 log.failures(),
                 unreachable,
                 witness));
+    }
+
+    /** Only a release that has failed may leave a replaced task running. */
+    private void requireReplacedTasksEnded() {
+        Service service = world.service(EditScenario.SERVICE).orElseThrow();
+        List<Task> live = world.state
+                .tasks()
+                .of(service.id())
+                .values()
+                .filter(Task::alive)
+                .toList();
+        boolean overlaps = live.stream()
+                .filter(Task::occupiesSlot)
+                .anyMatch(task -> live.stream()
+                        .anyMatch(old -> old.slot().equals(task.slot())
+                                && !world.state.spec(task.spec()).keepsTasksOf(world.state.spec(old.spec()))));
+        Violation.unless(
+                !overlaps
+                        || revision().result() != StackRevision.Result.SETTLED
+                        || revision().restores().isPresent(),
+                "the deploy has converged while a replaced task still runs");
     }
 
     /** A host port is open only on the nodes that run a task. */

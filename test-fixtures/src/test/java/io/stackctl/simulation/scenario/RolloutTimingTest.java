@@ -3,22 +3,31 @@ package io.stackctl.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cli.client.StatusReader;
+import io.stackctl.cluster.Change;
 import io.stackctl.cluster.Progress;
+import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.RolloutCause;
+import io.stackctl.fixtures.NodeBuilder;
 import io.stackctl.fixtures.SpecBuilder;
 import io.stackctl.node.control.StatusWriter;
+import io.stackctl.node.store.LogFormat;
 import io.stackctl.report.RolloutWaits;
 import io.stackctl.rollout.ServiceVerdict;
 import io.stackctl.simulation.engine.Requests;
 import io.stackctl.simulation.engine.World;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.Rollout;
+import io.stackctl.spec.ServiceSpec;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which waits of a rollout count against the progress deadline, and which are not needed at all. */
@@ -143,6 +152,88 @@ class RolloutTimingTest {
         assertThat(waits().defersStart()).isTrue();
     }
 
+    @Test
+    void theDefaultOrderConvergesOnlyAfterTheOldTaskHasEnded() {
+        enableDefaultOrder();
+        rollOut(server("good-long-job:1").stopGrace(Duration.ofHours(1)));
+        deploy(server("good:2"));
+
+        run(30);
+        assertThat(progress()).isInstanceOf(Progress.Rolling.class);
+        assertThat(waits().lines()).singleElement().asString().contains("its old task drains for another");
+        run(60);
+        assertThat(waits().lines()).singleElement().asString().contains("its old task has not exited yet");
+        assertThat(waits().defersStart()).isTrue();
+
+        awaitOutcome();
+        assertThat(progress()).isEqualTo(Progress.SETTLED);
+        assertThat(liveTasks()).isOne();
+    }
+
+    @Test
+    void anOldTaskThatOutlivesItsGracePeriodDoesNotHoldAWorkingRelease() {
+        enableDefaultOrder();
+        rollOut(server("good-long-job:1").stopGrace(Duration.ofSeconds(10)));
+
+        rollOut(server("good:2").timings(Duration.ZERO, DEADLINE));
+
+        assertThat(progress()).isEqualTo(Progress.SETTLED);
+        assertThat(liveTasks()).isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "other,   service,   3600,  0, 15, 2",
+        "traefik, service,   3600, 20, 35, 2",
+        "traefik, container, 3600, 20, 35, 2",
+        "traefik, container,   15, 15, 30, 1"
+    })
+    void aRequestedOverlapHoldsTheReleaseOnlyWhileTheOldTaskMayGetRequests(
+            String proxy, String labeled, int drain, long least, long most, int tasks) {
+        var labels = new TreeMap<>(Map.of(proxy + ".enable", "true"));
+        UnaryOperator<ServiceSpec> routed = spec -> labeled.equals("service")
+                ? spec.withLabels(labels)
+                : spec.withContainer(spec.container().withLabels(labels));
+        SpecBuilder web = worker("good:1")
+                .timings(Duration.ofSeconds(drain), DEADLINE)
+                .update(SpecBuilder.rollout(1, Rollout.Order.START_FIRST, Rollout.OnFailure.PAUSE));
+        deploy(routed.apply(web.build()));
+        awaitOutcome();
+
+        deploy(routed.apply(web.image("good:2").build()));
+
+        assertThat(awaitOutcome().toSeconds()).isBetween(least, most);
+        assertThat(progress()).isEqualTo(Progress.SETTLED);
+        assertThat(liveTasks()).isEqualTo(tasks);
+    }
+
+    private void enableDefaultOrder() {
+        world.observePorts();
+        world.state
+                .nodes()
+                .values()
+                .forEach(node ->
+                        world.leader.request(new Change.PutNode(NodeBuilder.withLogFormat(node, LogFormat.HIGHEST))));
+    }
+
+    private long liveTasks() {
+        return world.state
+                .tasks()
+                .of(world.service(NAME).orElseThrow().id())
+                .values()
+                .filter(Task::alive)
+                .count();
+    }
+
+    /** Starts first by default, because it has clients. */
+    private static SpecBuilder server(String image) {
+        return worker(image)
+                .timings(Duration.ofMinutes(1), DEADLINE)
+                .published(80, Optional.of(8080))
+                .update(SpecBuilder.rollout(1, Rollout.Order.STOP_FIRST, Rollout.OnFailure.PAUSE)
+                        .withUnset(false, true));
+    }
+
     private static SpecBuilder worker(String image) {
         return SpecBuilder.service(NAME).image(image).timings(Duration.ZERO, DEADLINE);
     }
@@ -157,7 +248,11 @@ class RolloutTimingTest {
     }
 
     private void deploy(SpecBuilder service) {
-        cluster.requests().deploy(service.build());
+        deploy(service.build());
+    }
+
+    private void deploy(ServiceSpec spec) {
+        cluster.requests().deploy(spec);
         cluster.requests().deployedAtOnce(Optional.empty());
     }
 

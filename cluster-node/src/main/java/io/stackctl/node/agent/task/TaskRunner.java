@@ -118,6 +118,12 @@ public final class TaskRunner implements Runnable {
         return traefikRoute;
     }
 
+    /** Whether the task still runs, but only to finish its connections. */
+    public boolean isDraining() {
+        TaskAssignment task = instructions().assignment();
+        return task.desired() == Desired.RUNNING && context.proxies().hasLeftRotation(task);
+    }
+
     public ManualStop manualStop() {
         return manualStop;
     }

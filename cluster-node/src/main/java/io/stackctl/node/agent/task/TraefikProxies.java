@@ -1,9 +1,12 @@
 package io.stackctl.node.agent.task;
 
 import io.stackctl.cluster.Desired;
+import io.stackctl.cluster.NetworkId;
 import io.stackctl.node.docker.ContainerState;
 import io.stackctl.spec.Command;
 import io.stackctl.view.DesiredNodeState;
+import io.stackctl.view.DnsHost;
+import io.stackctl.view.DnsZone;
 import io.stackctl.view.TaskAssignment;
 import java.time.Duration;
 import java.util.Collection;
@@ -33,8 +36,11 @@ public final class TraefikProxies {
 
     private volatile Collection<TaskAssignment> tasks = List.of();
 
+    private volatile Map<NetworkId, DnsZone> zones = Map.of();
+
     public void update(DesiredNodeState nodeState) {
         tasks = nodeState.tasks().values();
+        zones = nodeState.zones();
         exposingAll = nodeState.tasks().values().stream()
                 .filter(TraefikProxies::mayExposeAll)
                 .toList();
@@ -53,6 +59,17 @@ public final class TraefikProxies {
                 && tasks.stream()
                         .anyMatch(other -> other.desired() == Desired.RUNNING
                                 && other.key().service().equals(task.key().service()));
+    }
+
+    /** Whether the task has left the load balancers for good. Its assignment says so only after its drain. */
+    boolean hasLeftRotation(TaskAssignment task) {
+        Map<NetworkId, DnsZone> known = zones;
+        return task.addresses().stream()
+                .flatMap(own ->
+                        Optional.ofNullable(known.get(own.network()))
+                                .flatMap(zone -> zone.hosts().get(own.address()))
+                                .stream())
+                .anyMatch(host -> host.state() == DnsHost.State.STOPPING);
     }
 
     /** Empty if there is no label for Traefik. */

@@ -27,7 +27,9 @@ final class ObjectCalls implements SwarmEndpoints.Group {
         return switch (kind) {
             case "services" ->
                 Optional.of(request -> Bodies.of(new ServiceReads(cluster.state()).list(request.path())));
-            case "tasks" -> Optional.of(request -> Bodies.of(new TaskReads(cluster.state()).list(request.path())));
+            case "tasks" ->
+                Optional.of(request ->
+                        Bodies.of(new TaskReads(cluster.state()).list(request.path(), TraefikView.appliesTo(request))));
             case "nodes" -> Optional.of(request -> Bodies.of(nodes().list(request.path())));
             case "secrets" ->
                 Optional.of(request ->

@@ -78,7 +78,8 @@ final class TaskReads {
         };
     }
 
-    List<Fields> list(ApiPath path) throws ApiException {
+    /** Traefik calls every running task that it sees, so {@code forTraefik} omits those that should get no requests yet. */
+    List<Fields> list(ApiPath path, boolean forTraefik) throws ApiException {
         var requested = Filters.of(path, FILTER_KEYS);
         var filters = requested.with(DESIRED, requested.enumValues(DESIRED, STATES));
         var services = new ArrayList<String>();
@@ -94,9 +95,18 @@ final class TaskReads {
                         || task.node()
                                 .filter(node -> nodes.contains(node.value()))
                                 .isPresent())
-                .filter(task -> matches(task, filters))
+                .filter(task -> matches(task, filters) && !(forTraefik && isKeptFromTraffic(task)))
                 .map(this::render)
                 .toList();
+    }
+
+    /** A task is omitted only in favor of one that serves, so a service never loses its last task to this rule. */
+    private boolean isKeptFromTraffic(Task task) {
+        return task.serving() instanceof Serving.Pending
+                && state.tasks()
+                        .of(task.service())
+                        .values()
+                        .anyMatch(other -> other.serving() instanceof Serving.InRotation && other.alive());
     }
 
     /**

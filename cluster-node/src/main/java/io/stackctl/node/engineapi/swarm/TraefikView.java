@@ -98,7 +98,8 @@ final class TraefikView {
 
     private static LocalTask localTask(TaskRunner runner) {
         TaskAssignment task = runner.instructions().assignment();
+        Desired desired = runner.isDraining() ? Desired.SHUTDOWN : task.desired();
         return new LocalTask(
-                task.key(), task.slot(), task.desired(), runner.traefikRoute().workingSince());
+                task.key(), task.slot(), desired, runner.traefikRoute().workingSince());
     }
 }
