@@ -5,7 +5,7 @@ import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.ServiceSpec;
 import java.util.List;
 
-/** Finds the host directories in which a plain stack's task has files. A node reports none on a shared file system. */
+/** Finds the host directories in which a plain service's task has files. A node reports none on a shared file system. */
 public final class WrittenDirectories {
     private WrittenDirectories() {}
 

@@ -81,7 +81,7 @@ final class AnonymousVolumePlanner {
     }
 
     private static boolean isTrackedPlainService(PlanDraft draft, ServiceSpec spec) {
-        return AnonymousVolumes.isInPlainStack(spec)
+        return AnonymousVolumes.isPlain(spec)
                 && Feature.WRITTEN_STORAGE.existsIn(draft.state().settings().format());
     }
 

@@ -13,13 +13,14 @@ import io.stackctl.schedule.Constraints;
 import io.stackctl.schedule.SlotTasks;
 import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.MountSpec;
+import io.stackctl.spec.Namespace;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.SlotVolumeNames;
 import io.stackctl.volume.VolumeScheduler.Home;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds the node on which a replica of a plain stack has left files that tie no volume record to it. Valid for one tick. */
+/** Finds the node on which a replica of a plain service has left files that tie no volume record to it. Valid for one tick. */
 final class SlotHomes {
     private final TickDraft draft;
     private final List<LocalVolume> renewedVolumes;
@@ -91,7 +92,7 @@ final class SlotHomes {
                 .map(path -> Advice.of(
                         "its data is in the anonymous volume at " + path + " on " + hostname(last)
                                 + ", which can be moved once the service has been stopped",
-                        leaveBehind()));
+                        leaveBehind(spec)));
     }
 
     /** Removing the node, or excluding it with a constraint, gives the directory up. */
@@ -99,11 +100,12 @@ final class SlotHomes {
         Optional<Node> home = node(last)
                 .filter(node -> draft.state().settings().waitsForVolumes()
                         && Constraints.match(spec.placement().constraints(), node));
-        return home.flatMap(node ->
-                WrittenDirectories.of(spec, last).stream().findFirst().map(directory -> waitFor(directory, node)));
+        return home.flatMap(node -> WrittenDirectories.of(spec, last).stream()
+                .findFirst()
+                .map(directory -> waitFor(spec, directory, node)));
     }
 
-    private static Advice waitFor(String directory, Node node) {
+    private static Advice waitFor(ServiceSpec spec, String directory, Node node) {
         String place = "its data is in the directory " + directory + " on "
                 + node.description().hostname();
         if (node.status().isAliveWithoutSession()) {
@@ -111,7 +113,7 @@ final class SlotHomes {
                     place + ", which receives no updates: " + node.status().message());
         }
         if (node.status().state() != Node.State.READY) {
-            return Advice.of(place + ", which is down", "bring the node back, or, " + leaveBehind());
+            return Advice.of(place + ", which is down", "bring the node back, or, " + leaveBehind(spec));
         }
         String obstacle = switch (node.availability()) {
             case DRAIN -> "is drained";
@@ -120,11 +122,12 @@ final class SlotHomes {
         };
         return Advice.of(
                 place + ", which " + obstacle,
-                "copy it to another node and constrain the service to that node, or, " + leaveBehind());
+                "copy it to another node and constrain the service to that node, or, " + leaveBehind(spec));
     }
 
-    private static String leaveBehind() {
-        return "to leave the data behind, add " + MountSpec.Volume.DISPOSABLE_LABEL + "=true to deploy.labels";
+    private static String leaveBehind(ServiceSpec spec) {
+        return "to leave the data behind, add " + MountSpec.Volume.DISPOSABLE_LABEL + "=true to "
+                + (Namespace.of(spec).isPresent() ? "deploy.labels" : "the service's labels");
     }
 
     private Optional<Node> node(Task task) {

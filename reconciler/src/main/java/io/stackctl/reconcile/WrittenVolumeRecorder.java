@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.TreeSet;
 
 /**
- * Records the anonymous volumes in which nodes have found a plain stack's data. From then on, they are tracked like
+ * Records the anonymous volumes in which nodes have found a plain service's data. From then on, they are tracked like
  * those of a project. Like {@link AnonymousVolumeRecorder}, it amends the labels of stored specs in place.
  */
 final class WrittenVolumeRecorder implements Stage {
@@ -87,7 +87,7 @@ final class WrittenVolumeRecorder implements Stage {
         var changes = new ArrayList<Change>();
         draft.state().specs().forEach((key, spec) -> {
             if (key.service().equals(service.id())
-                    && AnonymousVolumes.isInPlainStack(spec)
+                    && AnonymousVolumes.isPlain(spec)
                     && AnonymousVolumes.generationInNames(spec) == generation) {
                 var paths = new ArrayList<>(AnonymousVolumes.imagePaths(spec));
                 paths.addAll(found);

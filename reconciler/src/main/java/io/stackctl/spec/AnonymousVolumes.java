@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /**
  * Presents the anonymous volumes of a service as named volumes, one for each replica and path: all those of a project,
- * and those in which a node has found data for a plain stack. This preserves their data when tasks are replaced.
+ * and those in which a node has found data for a {@linkplain #isPlain plain} service. This preserves their data when tasks are replaced.
  * The volumes' generation and paths are stored in service labels, so that recording
  * them replaces no task and a one-off task does not inherit them.
  */
@@ -74,17 +74,12 @@ public final class AnonymousVolumes {
         return text != null && GENERATION.matcher(text).matches() ? Integer.parseInt(text) : FIRST_GENERATION;
     }
 
-    /** Whether this is a long-running service of a plain stack. */
-    public static boolean isInPlainStack(ServiceSpec spec) {
-        return spec.labels().containsKey(Namespace.LABEL)
-                && generation(spec) == 0
-                && !spec.mode().job()
-                && RunOnce.source(spec).isEmpty();
-    }
-
-    /** Whether this is a long-running service outside any stack, whose anonymous volumes are deleted with each task. */
-    public static boolean isStandalone(ServiceSpec spec) {
-        return !spec.labels().containsKey(Namespace.LABEL)
+    /**
+     * Whether this is a long-running service of a plain stack, or a standalone one. Docker's clients run one-off work as
+     * standalone services that are never restarted, each under a new name, so their volumes would only pile up.
+     */
+    public static boolean isPlain(ServiceSpec spec) {
+        return (spec.labels().containsKey(Namespace.LABEL) || spec.restart().condition() != Restart.Condition.NONE)
                 && generation(spec) == 0
                 && !spec.mode().job()
                 && RunOnce.source(spec).isEmpty();
@@ -92,7 +87,7 @@ public final class AnonymousVolumes {
 
     /** Whether the nodes decide, by the image and the path, which of the service's anonymous volumes hold data. */
     public static boolean keepsWrittenData(ServiceSpec spec) {
-        return isInPlainStack(spec) && !isDisposable(spec);
+        return isPlain(spec) && !isDisposable(spec);
     }
 
     /** Whether a service label says that tasks may leave their anonymous volumes and host directories behind. */
@@ -105,7 +100,7 @@ public final class AnonymousVolumes {
         return TEMPORARY_PATHS.stream().anyMatch((path + "/")::startsWith);
     }
 
-    /** The paths at which a plain stack's service is known to have data in an anonymous volume. */
+    /** The paths at which a plain service is known to have data in an anonymous volume. */
     public static List<String> dataPaths(ServiceSpec spec) {
         // The scheduler asks this of every spec, and few have such a label.
         SortedMap<String, String> following = spec.labels().tailMap(IMAGE_LABEL);
@@ -119,7 +114,7 @@ public final class AnonymousVolumes {
                 .toList();
     }
 
-    /** Returns a plain stack's spec with the given generation, and with data at exactly the given paths. */
+    /** Returns a plain service's spec with the given generation, and with data at exactly the given paths. */
     public static ServiceSpec withData(ServiceSpec spec, int generation, Collection<String> paths) {
         var labels = new TreeMap<>(withGeneration(spec, generation, paths).labels());
         labels.remove(LABEL);

@@ -139,7 +139,7 @@ public record ServiceSpec(
     }
 
     /** The effective update order. A lease forces stop-first, because two tasks of a slot must never overlap. So does data
-     * in a plain stack's anonymous volume, which the file never asked two tasks to share. */
+     * in a plain service's anonymous volume, which the file never asked two tasks to share. */
     public Rollout.Order order(Rollout rollout) {
         return rollout.order() == Rollout.Order.STOP_FIRST
                         || timings.lease().isPresent()

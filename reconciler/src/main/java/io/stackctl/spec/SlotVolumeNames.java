@@ -3,7 +3,7 @@ package io.stackctl.spec;
 import java.util.regex.Pattern;
 
 /**
- * The names of the volumes that store the anonymous volumes of one replica of a plain stack. Do not change the naming
+ * The names of the volumes that store the anonymous volumes of one replica of a plain service. Do not change the naming
  * scheme: existing volumes are found by these names.
  */
 public final class SlotVolumeNames {

@@ -19,6 +19,7 @@ import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.Namespace;
+import io.stackctl.spec.Restart;
 import io.stackctl.spec.Rollout;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.StackSpec;
@@ -35,7 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the managers do with the data that nodes report for a plain stack. */
+/** What the managers do with the data that nodes report for a plain stack or a standalone service. */
 class PlainStackDataTest {
     private static final String DATA = "demo_db.1.data";
     private static final String RENEWED = "demo_db.1-r0123456789ab.data";
@@ -276,25 +277,63 @@ class PlainStackDataTest {
     }
 
     @Test
-    void deletingTheDataOfAStandaloneServiceIsAHazard() {
-        ServiceSpec db = db(1).withLabels(Immutable.emptyMap());
-        ServiceSpec next = db(2).withLabels(Immutable.emptyMap());
-        run(db(1), ENGINE_NAME, false);
-        deploys.change(new Change.PutSpec(service().spec(), db));
-        assertThat(tokensOfUpdate(next)).isEmpty();
+    void aStandaloneServiceKeepsItsDataThroughAnUpdateUnlessItBecomesOneOffWork() {
+        createStandalone(standalone(1));
+        report(newest(), DATA, true);
+        Task old = newest();
+        assertThat(deploys.state().volumes().get(DATA).orElseThrow().nodes()).containsExactly(HOME);
+        assertThat(tokensOf(update(neverRestarted(standalone(2))))).containsExactly("detach:" + DATA);
 
-        report(newest(), ENGINE_NAME, true);
+        ServicePlans.Outcome.Accepted update = update(startingFirst(standalone(2)));
+        assertThat(tokensOf(update)).isEmpty();
+        update.changes().forEach(deploys::change);
+        tick();
 
-        assertThat(tokensOfUpdate(next)).containsExactly("detach:demo_db:/data");
-        assertThat(tokensOfUpdate(db.withMode(new Mode.Replicated(0)))).containsExactly("detach:demo_db:/data");
-        assertThat(tokensOfUpdate(db.withMode(new Mode.Replicated(2)))).isEmpty();
-        assertThat(tokensOfUpdate(disposable(next))).isEmpty();
+        assertThat(newest().after()).contains(old.id());
+        assertThat(newest().node()).contains(HOME);
     }
 
-    private List<String> tokensOfUpdate(ServiceSpec wanted) {
-        var draft = PlanDraft.ofService(deploys.state(), wanted, Optional.empty(), Deploys.PLAIN, deploys.context());
-        draft.planned.add(new PlannedService(Optional.of(service()), Optional.of(spec()), service(), wanted));
-        return HazardText.tokens(Hazards.of(draft, deploys.state()));
+    @ParameterizedTest
+    @ValueSource(strings = {DATA, "abababababababababababababababababababababababababababababababab"})
+    void aStandaloneServiceWaitsForTheNodeWithItsData(String volume) {
+        createStandalone(standalone(1));
+        report(newest(), volume, true);
+
+        assertThat(nodeAfterOutage()).isEmpty();
+    }
+
+    @Test
+    void oneOffWorkOfAStandaloneServiceLeavesNoVolumeRecord() {
+        createStandalone(neverRestarted(standalone(1)));
+
+        report(newest(), DATA, true);
+
+        assertThat(deploys.state().volumes().size()).isZero();
+    }
+
+    private static ServiceSpec standalone(int release) {
+        return db(release).withLabels(Immutable.emptyMap()).withNetworks(List.of());
+    }
+
+    private static ServiceSpec neverRestarted(ServiceSpec spec) {
+        return spec.withRestart(new Restart(Restart.Condition.NONE, Duration.ZERO, 0, Duration.ZERO));
+    }
+
+    private void createStandalone(ServiceSpec spec) {
+        ((ServicePlans.Outcome.Accepted) ServicePlans.create(deploys.state(), spec, false, deploys.context()))
+                .changes()
+                .forEach(deploys::change);
+        deploys.settle();
+    }
+
+    private ServicePlans.Outcome.Accepted update(ServiceSpec spec) {
+        return (ServicePlans.Outcome.Accepted)
+                ServicePlans.update(deploys.state(), service(), service().version(), spec, false, deploys.context());
+    }
+
+    private List<String> tokensOf(ServicePlans.Outcome.Accepted update) {
+        ServiceSpec wanted = deploys.state().with(update.changes()).spec(update.service());
+        return HazardText.tokens(ServicePlans.hazards(deploys.state(), wanted, update, false));
     }
 
     private Service service() {

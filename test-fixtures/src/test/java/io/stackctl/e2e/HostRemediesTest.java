@@ -120,23 +120,42 @@ class HostRemediesTest {
     }
 
     @Test
-    void theDataThatAnUpdateOfAStandaloneServiceWouldDiscardIsCopiedOut(@TempDir Path directory) {
+    void aStandaloneServiceKeepsItsAnonymousDataUntilTheVolumeIsDeleted() {
         String create = "service create --no-resolve-image --name rows --stop-grace-period 1ms --update-monitor 1s"
-                + " --mount type=volume,target=/store " + TestImages.IDLE + " sh -c";
-        manager.good(
-                Stream.concat(Stream.of(create.split(" ", -1)), Stream.of("echo rows > /store/rows; exec sleep 1000"))
-                        .toArray(String[]::new));
+                + " --restart-delay 100ms --mount type=volume,target=/store " + TestImages.IDLE + " sh -c";
+        String program = "printf x >> /store/starts; until rm /crash 2>/dev/null; do sleep 0.1; done; exit 1";
+        String[] creation = Stream.concat(Stream.of(create.split(" ", -1)), Stream.of(program))
+                .toArray(String[]::new);
+        manager.good(creation);
 
-        // An update passes until the node has reported the data, which each new task writes again.
-        CliRun refusal = Await.value(
-                "an update is refused",
-                LabCluster.LIMIT,
-                () -> Optional.of(manager.run("service", "update", "--force", "rows"))
-                        .filter(update -> update.code() == 8));
-
-        manager.good(PrintedCommand.in(refusal.all(), "cp", "/store . -> /store " + directory));
-        assertThat(directory.resolve("store/rows")).hasContent("rows");
+        manager.run("exec", "rows", "touch", "/crash");
+        awaitStarts(2);
+        manager.good("service", "update", "--env-add", "RELEASE=2", "rows");
+        awaitStarts(3);
+        manager.good("service", "rollback", "rows");
+        awaitStarts(4);
+        manager.good("stop", "rows");
+        manager.good("start", "rows");
+        awaitStarts(5);
         manager.good("service", "rm", "rows");
+        manager.good(creation);
+        awaitStarts(6);
+
+        manager.good("service", "rm", "rows");
+        Await.until(
+                "the volume is deleted",
+                LabCluster.LIMIT,
+                () -> manager.run("volume", "rm", "--yes", "rows.1.store").code() == 0);
+        manager.good(creation);
+        awaitStarts(1);
+        manager.good("service", "rm", "rows");
+    }
+
+    private void awaitStarts(int count) {
+        Await.until(
+                "the volume records " + count + " starts",
+                LabCluster.LIMIT,
+                () -> manager.run("exec", "rows", "cat", "/store/starts").out().equals("x".repeat(count)));
     }
 
     private static String[] command(String verb, Path project, String mount) throws IOException {

@@ -32,7 +32,7 @@ public final class Labels {
      */
     public static final String ANONYMOUS_VOLUMES = "io.stackctl.anonymous-volumes";
 
-    /** The generation of the anonymous volumes of a plain stack's container. It is the first if the label is absent. */
+    /** The generation of the anonymous volumes of a plain service's container. It is the first if the label is absent. */
     public static final String VOLUME_GENERATION = "io.stackctl.volume-generation";
 
     public static final String NEW_VOLUMES = "new";

@@ -10,7 +10,6 @@ import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.MountSpec;
-import io.stackctl.spec.Namespace;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.SlotVolumeNames;
 import io.stackctl.view.TaskAssignment;
@@ -21,7 +20,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 
-/** Chooses the volumes that store the anonymous volumes of a plain stack's container that is about to be created. */
+/** Chooses the volumes that store the anonymous volumes of a plain service's container that is about to be created. */
 final class PlainMounts {
     private final SlotVolumes slot;
     private final TaskAssignment task;
@@ -125,7 +124,7 @@ final class PlainMounts {
 
     private MountSpec.Volume withName(MountSpec.Volume volume, Optional<String> name) {
         var labels = new TreeMap<>(volume.labels());
-        labels.put(Namespace.LABEL, slot.stack());
+        labels.putAll(slot.labels());
         return new MountSpec.Volume(
                 name, volume.target(), volume.readOnly(), volume.noCopy(), volume.subpath(), labels, volume.driver());
     }

@@ -27,7 +27,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The anonymous volumes of a plain stack that last for one release. The release is part of the volume's name, so a
+ * The anonymous volumes of a plain service that last for one release. The release is part of the volume's name, so a
  * restart finds the volume again, and a new release gets a new one, even while the old task still runs.
  */
 final class RenewedVolumes {

@@ -27,13 +27,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The anonymous volumes of one replica of a plain stack on this node. A container that an earlier version created, or
+ * The anonymous volumes of one replica of a plain service on this node. A container that an earlier version created, or
  * that started beside its predecessor, has volumes that the engine named, and that are deleted with it. {@link #settle}
  * moves their files to the volumes that the replica's next task mounts.
  *
+ * @param stack empty for a standalone service
  * @param slot the part of the containers' names that identifies the replica
  */
-record SlotVolumes(TaskRunnerContext context, EngineVolumes engine, String stack, String service, String slot) {
+record SlotVolumes(
+        TaskRunnerContext context, EngineVolumes engine, Optional<String> stack, String service, String slot) {
     private static final Pattern NUMBER = Pattern.compile("[0-9]{1,9}");
     private static final List<Object> LOCKS =
             Stream.generate(Object::new).limit(64).toList();
@@ -55,11 +57,11 @@ record SlotVolumes(TaskRunnerContext context, EngineVolumes engine, String stack
     private static Optional<SlotVolumes> of(
             TaskRunnerContext context, Optional<String> stack, String service, String container) {
         int end = container.lastIndexOf('.');
-        if (stack.isEmpty() || !container.startsWith(service + ".") || end <= service.length()) {
+        if (!container.startsWith(service + ".") || end <= service.length()) {
             return Optional.empty();
         }
         String slot = container.substring(service.length() + 1, end);
-        return context.runtime().volumes().map(engine -> new SlotVolumes(context, engine, stack.get(), service, slot));
+        return context.runtime().volumes().map(engine -> new SlotVolumes(context, engine, stack, service, slot));
     }
 
     SlotVolumeNames names() {
@@ -119,8 +121,16 @@ record SlotVolumes(TaskRunnerContext context, EngineVolumes engine, String stack
     boolean mayUse(String name) throws RuntimeFailure {
         return engine.find(name)
                 .map(volume -> volume.onNodeDisk()
-                        && volume.labels().getOrDefault(Namespace.LABEL, stack).equals(stack))
+                        && stack.stream()
+                                .allMatch(own -> volume.labels()
+                                        .getOrDefault(Namespace.LABEL, own)
+                                        .equals(own)))
                 .orElse(true);
+    }
+
+    /** The labels of a new volume of the replica. */
+    Map<String, String> labels() {
+        return stack.map(name -> Map.of(Namespace.LABEL, name)).orElse(Map.of());
     }
 
     static int generation(ContainerState container) {
@@ -250,7 +260,7 @@ record SlotVolumes(TaskRunnerContext context, EngineVolumes engine, String stack
     }
 
     private VolumeDirectory ensure(String name) throws RuntimeFailure, IOException {
-        return VolumeDirectory.of(engine.ensure(name, Map.of(Namespace.LABEL, stack), Map.of()));
+        return VolumeDirectory.of(engine.ensure(name, labels(), Map.of()));
     }
 
     /** Empty if the daemon cannot reach the files. */

@@ -52,7 +52,7 @@ record TaskVolumes(TaskRunnerContext context, TaskStatusTracker tracker) {
     }
 
     /**
-     * Readies the anonymous volumes of a plain stack's container. Returns false if the container must be created again,
+     * Readies the anonymous volumes of a plain service's container. Returns false if the container must be created again,
      * because it would share one with a task that still runs.
      */
     boolean prepareAnonymousVolumes(TaskAssignment task, ContainerState container) throws RuntimeFailure {
@@ -84,7 +84,7 @@ record TaskVolumes(TaskRunnerContext context, TaskStatusTracker tracker) {
         return true;
     }
 
-    /** Removes the task's container, but keeps what a plain stack's task has written to its anonymous volumes. */
+    /** Removes the task's container, but keeps what a plain service's task has written to its anonymous volumes. */
     void removeContainer(TaskAssignment task, ContainerState container) throws RuntimeFailure {
         Optional<SlotVolumes> slot = SlotVolumes.of(context, task);
         if (slot.isPresent()

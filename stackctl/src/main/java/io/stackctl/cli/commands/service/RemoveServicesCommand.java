@@ -17,7 +17,9 @@ import picocli.CommandLine.Parameters;
             "  stackctl service rm helloworld",
             "",
             "A service that belongs to a stack is created again by the next deploy if it is still in the "
-                    + "compose file."
+                    + "compose file.",
+            "",
+            "Volumes stay, including anonymous ones with data. To delete them, use 'stackctl volume rm'."
         })
 public final class RemoveServicesCommand implements Callable<Integer> {
     private final CommandContext context;

@@ -53,7 +53,7 @@ public final class VolumeRemoval {
         for (var service : client.services(Optional.empty(), List.of()).services()) {
             if (stacks.contains(service.spec().labels().getOrDefault(Namespace.LABEL, ""))) {
                 stackServices.add(service.name());
-                if (AnonymousVolumes.isInPlainStack(service.spec())) {
+                if (AnonymousVolumes.isPlain(service.spec())) {
                     plainServices.add(service.name());
                 }
             }

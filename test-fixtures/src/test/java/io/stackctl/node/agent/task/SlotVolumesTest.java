@@ -173,20 +173,15 @@ class SlotVolumesTest {
     }
 
     @Test
-    void aStandaloneTaskReportsItsDataButNotItsLogs() throws IOException {
-        run(AssignmentBuilder.task("a"), LOGS, engineName("a"), Phase.RUNNING);
-        run(AssignmentBuilder.task("b"), DATA, engineName("b"), Phase.RUNNING);
-        assertThat(bench.await("b", Phase.RUNNING).writtenStorage()).isEmpty();
+    void theDataOfAStandaloneTaskOutlastsItsCrash() throws IOException {
+        run(AssignmentBuilder.task("a"), DATA, engineName("a"), Phase.RUNNING);
+        volumes.write(engineName("a"), "rows");
 
-        volumes.write(engineName("a"), "line");
-        volumes.write(engineName("b"), "rows");
-
-        Await.until(
-                "the data is reported",
-                WorkerFixture.LIMIT,
-                () -> bench.status("b").orElseThrow().writtenStorage().containsKey(DATA));
         fail("a");
-        assertThat(bench.status("a").orElseThrow().writtenStorage()).isEmpty();
+
+        assertThat(volumes.read(NAMES.data(1, DATA))).isEqualTo("rows");
+        assertThat(volumes.find(NAMES.data(1, DATA)).orElseThrow().labels()).isEmpty();
+        assertThat(bench.status("a").orElseThrow().writtenStorage()).containsEntry(DATA, NAMES.data(1, DATA));
     }
 
     private static String release(int number) {
