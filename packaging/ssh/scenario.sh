@@ -59,6 +59,9 @@ guide() {
 # Gives the user a clone of HEAD in ~/stackctl, and everything that Maven would download.
 clone_repository() {
   git clone --quiet --bare --no-local "$home" origin.git
+  # The guide upgrades with git pull, which needs a branch even if HEAD is detached here.
+  git -C origin.git update-ref refs/heads/under-test HEAD
+  git -C origin.git symbolic-ref HEAD refs/heads/under-test
   mkdir .m2
   cp -R "$SYSTEMS/maven" .m2/repository
   # Java takes the home directory from /etc/passwd, not from HOME.
