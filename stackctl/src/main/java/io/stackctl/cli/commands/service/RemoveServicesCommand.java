@@ -19,7 +19,8 @@ import picocli.CommandLine.Parameters;
             "A service that belongs to a stack is created again by the next deploy if it is still in the "
                     + "compose file.",
             "",
-            "Volumes stay, including anonymous ones with data. To delete them, use 'stackctl volume rm'."
+            "Volumes stay until you run 'stackctl volume rm'. So do anonymous volumes with data, except those of "
+                    + "jobs, of disposable services, and of standalone services with the restart condition none."
         })
 public final class RemoveServicesCommand implements Callable<Integer> {
     private final CommandContext context;
