@@ -7,6 +7,7 @@ import io.stackctl.cluster.Task;
 import io.stackctl.schedule.SlotTasks;
 import io.stackctl.schedule.Slots;
 import io.stackctl.spec.AnonymousVolumes;
+import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.volume.VolumeReasons;
 import java.util.List;
@@ -16,11 +17,43 @@ import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
-/** Finds the anonymous volumes that are deleted with the tasks that a plan stops. */
+/**
+ * Finds the anonymous volumes that are deleted with the tasks that a plan stops. Only {@link #withData} omits those that
+ * seem empty.
+ */
 final class DiscardedVolumes {
     private DiscardedVolumes() {}
 
     static List<DataLoss> ofChangedService(ClusterState state, Service live, ServiceSpec wanted) {
+        return ofChangedService(state, live, wanted, (_, _) -> true);
+    }
+
+    /**
+     * Returns the volumes of a one-off standalone service in which a node has found data. This omits those of outdated tasks,
+     * because an earlier change gave them up.
+     */
+    static List<DataLoss> withData(ClusterState state, Service live, ServiceSpec wanted) {
+        if (!AnonymousVolumes.isOneOffStandalone(state.spec(live)) || AnonymousVolumes.isDisposable(wanted)) {
+            return List.of();
+        }
+        return ofChangedService(
+                state,
+                live,
+                wanted,
+                (task, path) -> task.status().writtenStorage().containsKey(path)
+                        && state.spec(live).keepsTasksOf(state.spec(task.spec()))
+                        && !hasDisposableMount(wanted, path));
+    }
+
+    private static boolean hasDisposableMount(ServiceSpec spec, String path) {
+        return spec.container().mounts().stream()
+                .anyMatch(mount -> mount instanceof MountSpec.Volume volume
+                        && volume.disposable()
+                        && AnonymousVolumes.normalizePath(volume.target()).equals(path));
+    }
+
+    private static List<DataLoss> ofChangedService(
+            ClusterState state, Service live, ServiceSpec wanted, BiPredicate<Task, String> included) {
         if (state.tasks()
                 .of(live.id())
                 .values()
@@ -40,10 +73,10 @@ final class DiscardedVolumes {
                 state,
                 live,
                 cause,
-                (task, path) -> surplus.contains(task.slot())
+                included.and((task, path) -> surplus.contains(task.slot())
                         || (!wanted.keepsTasksOf(state.spec(task.spec()))
                                 && !(generation == AnonymousVolumes.FIRST_GENERATION
-                                        && persistentPaths.contains(path))));
+                                        && persistentPaths.contains(path)))));
     }
 
     static List<DataLoss> ofRemovedService(ClusterState state, Service live) {

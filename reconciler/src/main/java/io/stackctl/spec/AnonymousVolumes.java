@@ -85,6 +85,15 @@ public final class AnonymousVolumes {
                 && RunOnce.source(spec).isEmpty();
     }
 
+    /** Whether this is a standalone service that is never restarted, whose anonymous volumes are deleted with each task. */
+    public static boolean isOneOffStandalone(ServiceSpec spec) {
+        return !spec.labels().containsKey(Namespace.LABEL)
+                && spec.restart().condition() == Restart.Condition.NONE
+                && generation(spec) == 0
+                && !spec.mode().job()
+                && RunOnce.source(spec).isEmpty();
+    }
+
     /** Whether the nodes decide, by the image and the path, which of the service's anonymous volumes hold data. */
     public static boolean keepsWrittenData(ServiceSpec spec) {
         return isPlain(spec) && !isDisposable(spec);

@@ -311,6 +311,22 @@ class PlainStackDataTest {
         assertThat(deploys.state().volumes().size()).isZero();
     }
 
+    @Test
+    void deletingTheDataOfANeverRestartedStandaloneServiceIsAHazard() {
+        ServiceSpec db = neverRestarted(standalone(1));
+        ServiceSpec next = neverRestarted(standalone(2));
+        createStandalone(db);
+        report(newest(), ENGINE_NAME, false);
+        assertThat(tokensOf(update(next))).isEmpty();
+
+        report(newest(), ENGINE_NAME, true);
+
+        assertThat(tokensOf(update(next))).containsExactly("detach:demo_db:/data");
+        assertThat(tokensOf(update(db.withMode(new Mode.Replicated(0))))).containsExactly("detach:demo_db:/data");
+        assertThat(tokensOf(update(db.withMode(new Mode.Replicated(2))))).isEmpty();
+        assertThat(tokensOf(update(disposable(next)))).isEmpty();
+    }
+
     private static ServiceSpec standalone(int release) {
         return db(release).withLabels(Immutable.emptyMap()).withNetworks(List.of());
     }

@@ -3,6 +3,7 @@ package io.stackctl.node.agent.task;
 import io.stackctl.cluster.Slot;
 import io.stackctl.node.agent.volume.VolumeDirectory;
 import io.stackctl.node.docker.ContainerState;
+import io.stackctl.node.docker.EngineVolumes;
 import io.stackctl.node.docker.EngineVolumes.Volume;
 import io.stackctl.node.docker.Labels;
 import io.stackctl.node.docker.RuntimeFailure;
@@ -59,11 +60,41 @@ final class WrittenStorageWatch {
     /** Begins to watch the task's container, once it has run. Later calls do nothing. */
     void begin(TaskAssignment task, ContainerState started) {
         try {
-            findCandidates(task, started);
+            if (AnonymousVolumes.isOneOffStandalone(task.spec())) {
+                findTemporaryVolumes(started);
+            } else {
+                findCandidates(task, started);
+            }
         } catch (RuntimeFailure failure) {
             // This must not fail a running task. The next inspection tries again.
             LOG.warn("cannot check the anonymous volumes of {} yet: {}", started.name(), failure.text());
         }
+    }
+
+    /** A one-off standalone service's volumes are deleted with its task, so the managers must know which of them have data. */
+    private void findTemporaryVolumes(ContainerState started) throws RuntimeFailure {
+        if (container.isPresent() || started.anonymousVolumes().isEmpty()) {
+            return;
+        }
+        Optional<EngineVolumes> engine = context.runtime().volumes();
+        if (engine.isEmpty()) {
+            return;
+        }
+        empty.clear();
+        for (var mount : started.anonymousVolumes().entrySet()) {
+            String path = mount.getKey();
+            String name = mount.getValue();
+            Optional<Volume> volume = engine.get().find(name).filter(Volume::onNodeDisk);
+            if (volume.isEmpty() || AnonymousVolumes.isTemporary(path)) {
+                continue;
+            }
+            boolean filledByImage = SlotVolumes.hasFiles(volume.get(), false)
+                    && engine.get().testImageContent(started.image(), path, copy -> SlotVolumes.hasFiles(copy, false));
+            if (!filledByImage) {
+                watch(path, name, volume.get());
+            }
+        }
+        container = Optional.of(started);
     }
 
     /** A volume that cannot be read counts as written. */

@@ -184,6 +184,23 @@ class SlotVolumesTest {
         assertThat(bench.status("a").orElseThrow().writtenStorage()).containsEntry(DATA, NAMES.data(1, DATA));
     }
 
+    @Test
+    void aNeverRestartedStandaloneTaskReportsItsDataButNotItsLogs() throws IOException {
+        run(AssignmentBuilder.task("a").neverRestarted(), LOGS, engineName("a"), Phase.RUNNING);
+        run(AssignmentBuilder.task("b").neverRestarted(), DATA, engineName("b"), Phase.RUNNING);
+        assertThat(bench.await("b", Phase.RUNNING).writtenStorage()).isEmpty();
+
+        volumes.write(engineName("a"), "line");
+        volumes.write(engineName("b"), "rows");
+
+        Await.until(
+                "the data is reported",
+                WorkerFixture.LIMIT,
+                () -> bench.status("b").orElseThrow().writtenStorage().containsKey(DATA));
+        fail("a");
+        assertThat(bench.status("a").orElseThrow().writtenStorage()).isEmpty();
+    }
+
     private static String release(int number) {
         return NAMES.renewed(Integer.toString(number).repeat(SlotVolumeNames.RELEASE_DIGITS), LOGS);
     }
