@@ -253,4 +253,34 @@ class HostNetworkTest {
                 () -> second.run("node", "inspect", first.name()).out().contains(first.address()));
         awaitPath(second, first);
     }
+
+    /** The kernel sends from an interface's first address, which the other nodes no longer accept. */
+    @Test
+    @Order(6)
+    void aNodeCanAdvertiseTheSecondAddressOfItsInterface() {
+        var original = second.host().address();
+        var added = original.replaceFirst("[0-9]+$", "102");
+        second.host().setNetwork("""
+                echo 1 > /proc/sys/net/ipv4/conf/eth0/promote_secondaries
+                ip address add %s/24 dev eth0
+                """.formatted(added));
+
+        second.good("swarm", "update", "--advertise-addr", added);
+
+        Await.until("the other manager sends to the new address", LIMIT, () -> sendsTo(first, added));
+        awaitPath(first, second);
+        awaitPath(second, first);
+        assertThat(first.run("doctor").out()).doesNotContain("UDP port 4789");
+
+        second.host().setNetwork("ip address del %s/24 dev eth0".formatted(original));
+
+        awaitPath(first, second);
+        awaitPath(second, first);
+    }
+
+    private static boolean sendsTo(Member member, String address) {
+        var listing = member.host().directory().resolve("forwarding-entries");
+        member.host().run(Commands.path("bridge", "iproute2") + " fdb show dev vx-transit > " + listing);
+        return linesOf(listing).stream().anyMatch(line -> line.contains("dst " + address + " "));
+    }
 }

@@ -125,15 +125,10 @@ public final class HostProgram {
         }
     }
 
-    /** Whether the interface is a VXLAN device that sends to the given port. Only for {@code ip}. */
-    boolean hasTunnel(String device, int port) throws IOException {
-        return hasTunnel(device, port, "");
-    }
-
-    /** {@code location} is the source address and underlying device as {@code ip} prints them; empty matches any. */
-    boolean hasTunnel(String device, int port, String location) throws IOException {
+    /** Whether the interface is a VXLAN device that sends to the given port from that source. Only for {@code ip}. */
+    boolean hasTunnel(String device, int port, TunnelSource source) throws IOException {
         var output = run("", "-d", "link", "show", device);
-        return output.contains(" dstport " + port + " ") && output.contains(location);
+        return output.contains(" dstport " + port + " ") && source.isShownIn(output);
     }
 
     /** The program ran to completion and reported a failure. */

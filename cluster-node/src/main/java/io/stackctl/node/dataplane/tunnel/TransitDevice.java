@@ -33,9 +33,17 @@ final class TransitDevice {
 
     /** The configuration applied to the kernel for this node and the other nodes. */
     private record AppliedConfiguration(
-            Ipv4Address localAddress, int port, int prefix, ForwardingEntries entries, ReturnRoutes routes) {
-        boolean matches(Transit transit) {
-            return localAddress.equals(transit.own()) && port == transit.port() && prefix == transit.prefix();
+            Ipv4Address localAddress,
+            int port,
+            int prefix,
+            TunnelSource source,
+            ForwardingEntries entries,
+            ReturnRoutes routes) {
+        boolean matches(Transit transit, TunnelSource wanted) {
+            return localAddress.equals(transit.own())
+                    && port == transit.port()
+                    && prefix == transit.prefix()
+                    && source.equals(wanted);
         }
     }
 
@@ -92,10 +100,10 @@ final class TransitDevice {
     }
 
     /** An earlier run of the daemon may have created the device with another address or port. */
-    private boolean deviceMatches(Transit transit) throws IOException {
+    private boolean deviceMatches(Transit transit, TunnelSource source) throws IOException {
         var device = NetworkInterface.getByName(NAME);
         return device != null
-                && ip.hasTunnel(NAME, transit.port())
+                && ip.hasTunnel(NAME, transit.port(), source)
                 && ip.run("", "link", "show", NAME).contains(HardwareAddress.of(transit.own()))
                 && device.getInterfaceAddresses().stream()
                         .filter(address -> address.getAddress() instanceof Inet4Address)
@@ -106,15 +114,17 @@ final class TransitDevice {
      * Creates or updates the device and its routes. {@code underlayMtu} is called only when the device is set up,
      * because it lists all interfaces of the host.
      */
-    void apply(Transit transit, String owner, IntSupplier underlayMtu) throws IOException {
-        if (applied.isPresent() && lastApplied.equals(Optional.of(transit)) && belongsTo(owner)) {
+    void apply(Transit transit, TunnelSource source, String owner, IntSupplier underlayMtu) throws IOException {
+        boolean unchanged =
+                applied.filter(before -> before.matches(transit, source)).isPresent();
+        if (unchanged && lastApplied.equals(Optional.of(transit)) && belongsTo(owner)) {
             return;
         }
         lastApplied = Optional.empty();
         stale = false;
-        if (applied.filter(before -> before.matches(transit)).isEmpty() && belongsTo(owner)) {
+        if (!unchanged && belongsTo(owner)) {
             applied = Optional.empty();
-            if (!deviceMatches(transit)) {
+            if (!deviceMatches(transit, source)) {
                 remove();
             }
         }
@@ -124,8 +134,13 @@ final class TransitDevice {
             }
             remove();
             ip.runBatch(List.of(
-                    "link add %s address %s type vxlan id %d dstport %d nolearning"
-                            .formatted(NAME, HardwareAddress.of(transit.own()), Vxlan.TRANSIT, transit.port()),
+                    "link add %s address %s type vxlan id %d dstport %d%snolearning"
+                            .formatted(
+                                    NAME,
+                                    HardwareAddress.of(transit.own()),
+                                    Vxlan.TRANSIT,
+                                    transit.port(),
+                                    source.clause()),
                     "link set %s alias %s".formatted(NAME, owner)));
             applied = Optional.empty();
         }
@@ -140,6 +155,7 @@ final class TransitDevice {
                     transit.own(),
                     transit.port(),
                     transit.prefix(),
+                    source,
                     new ForwardingEntries(ip, fdb, NAME, false, Table.empty()),
                     new ReturnRoutes(ip, NAME)));
         }

@@ -103,21 +103,16 @@ final class TunnelDevice {
                 Files.readString(INTERFACES.resolve(bridge).resolve("mtu")).strip());
     }
 
-    /**
-     * Attaches the device to the bridge with the bridge's MTU. Packets too large for the network path are fragmented.
-     *
-     * @param address this node's address for an encrypted network; otherwise empty
-     */
-    void attach(Tunnel tunnel, Optional<String> address) throws IOException {
-        var localClause = address.map(local -> " local " + local + " dev " + WireguardDevice.NAME + " ");
+    /** Attaches the device to the bridge with the bridge's MTU. Packets too large for the network path are fragmented. */
+    void attach(Tunnel tunnel, TunnelSource source) throws IOException {
         var lines = new ArrayList<String>();
-        if (Files.exists(INTERFACES.resolve(name)) && !ip.hasTunnel(name, tunnel.port(), localClause.orElse(""))) {
+        if (Files.exists(INTERFACES.resolve(name)) && !ip.hasTunnel(name, tunnel.port(), source)) {
             ip.run("", "link", "del", name);
         }
         if (!Files.exists(INTERFACES.resolve(name))) {
             removeAbandoned();
             lines.add("link add " + name + " type vxlan id " + tunnel.vxlan().id() + " dstport " + tunnel.port()
-                    + localClause.orElse(" ") + "nolearning proxy");
+                    + source.clause() + "nolearning proxy");
         }
         lines.add("link set " + name + " mtu " + mtu() + " master " + bridge + " alias " + owner + " up");
         ip.runBatch(lines);

@@ -53,6 +53,9 @@ public final class Tunnels implements NetworkJoiner {
     /** Whether a tunnel failed to apply the address locations in {@link #latest}. */
     private boolean stale;
 
+    /** The source of all tunnels except those of encrypted networks. */
+    private TunnelSource source = TunnelSource.ROUTED;
+
     private Optional<TransitDevice> transit = Optional.empty();
     private final WireguardDevice wireguard;
 
@@ -136,7 +139,10 @@ public final class Tunnels implements NetworkJoiner {
             }
             device.attach(
                     network.tunnel().get(),
-                    encrypted ? transitNetwork().map(Tunnels::underlayAddress) : Optional.empty());
+                    encrypted
+                            ? TunnelSource.encrypted(
+                                    underlayAddress(transitNetwork().orElseThrow()))
+                            : source);
             forwardingByNetwork.put(network.id(), device.entries(encrypted, network.ipv6()));
         }
         if (network.ipv6().isPresent()) {
@@ -255,9 +261,13 @@ public final class Tunnels implements NetworkJoiner {
             // recreate all devices.
             forwardingByNetwork.clear();
         }
+        boolean nodesChanged = !latest.flatMap(DesiredNodeState::transit).equals(nodeState.transit());
         latest = Optional.of(nodeState);
         stale = false;
         var failures = new FailureCollector();
+        if (nodesChanged) {
+            failures.collect(this::updateSource);
+        }
         for (var network : nodeState.networks().values()) {
             failures.collect(() -> ensureTunnel(network));
         }
@@ -285,13 +295,28 @@ public final class Tunnels implements NetworkJoiner {
         failures.throwFirst();
     }
 
+    /** Follows the host's addresses and routes. Returns whether the devices must be recreated for that. */
+    private boolean updateSource() throws IOException {
+        Optional<Transit> nodes = transitNetwork();
+        TunnelSource wanted = nodes.isPresent()
+                ? Underlay.source(
+                        underlayAddress(nodes.get()), nodes.get().nodes().values())
+                : TunnelSource.ROUTED;
+        if (wanted.equals(source)) {
+            return false;
+        }
+        source = wanted;
+        forwardingByNetwork.clear();
+        return true;
+    }
+
     private void applyTransit(DesiredNodeState nodeState) throws IOException {
         if (nodeState.transit().filter(TransitDevice::hasRemoteHosts).isPresent()
                 && ip.isPresent()
                 && fdb.isPresent()) {
             transit = transit.or(() -> Optional.of(new TransitDevice(ip.get(), fdb.get())));
             try {
-                transit.get().apply(nodeState.transit().get(), node.value(), this::underlayMtu);
+                transit.get().apply(nodeState.transit().get(), source, node.value(), this::underlayMtu);
             } finally {
                 stale |= transit.get().isStale();
             }
@@ -324,6 +349,10 @@ public final class Tunnels implements NetworkJoiner {
             return;
         }
         try {
+            if (updateSource()) {
+                applyAll(latest.get());
+                return;
+            }
             // The only node of a cluster has no entries to look for.
             boolean hasEntries = transit.filter(TransitDevice::hasEntries).isPresent()
                     || !forwardingByNetwork.values().stream().allMatch(ForwardingEntries::isEmpty);

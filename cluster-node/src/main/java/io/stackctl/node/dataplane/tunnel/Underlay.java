@@ -1,6 +1,8 @@
 package io.stackctl.node.dataplane.tunnel;
 
 import io.stackctl.cluster.DataPath;
+import io.stackctl.cluster.PublicAddresses;
+import io.stackctl.spec.Ipv4Address;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.Inet4Address;
@@ -10,6 +12,7 @@ import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -73,6 +76,28 @@ public final class Underlay {
             }
         }
         return defaultRouteInterface();
+    }
+
+    /**
+     * Fixes the source of the tunnels if the kernel would choose another of the host's addresses than {@code own}, as it
+     * does for a secondary or floating address. Otherwise the devices stay as they are, because recreating them drops packets.
+     */
+    static TunnelSource source(String own, Collection<String> nodes) throws SocketException {
+        boolean differs = nodes.stream()
+                .filter(node -> !node.equals(own))
+                .anyMatch(node -> sourceAddressFor(node)
+                        .filter(chosen -> !chosen.equals(own) && !passesNat(chosen, node))
+                        .isPresent());
+        return differs && findInterface(own).isPresent() ? TunnelSource.of(own) : TunnelSource.ROUTED;
+    }
+
+    /** The router then sets the source, and would drop packets that already have the host's public address. */
+    private static boolean passesNat(String source, String destination) {
+        return !isPublic(source) && isPublic(destination);
+    }
+
+    private static boolean isPublic(String address) {
+        return Ipv4Address.parse(address).filter(PublicAddresses::isPublic).isPresent();
     }
 
     /** The local address from which the kernel would send to that IP address; for a local address, that address. Sends nothing. */

@@ -17,12 +17,12 @@ final class NodeLosingRoutes {
         var transit =
                 new TwoNodes(1, 2).nodeState(Map.of(), List.of()).transit().orElseThrow();
         var device = new TransitDevice(ip, fdb);
-        device.apply(transit, "node-1", () -> 1450);
+        device.apply(transit, TunnelSource.ROUTED, "node-1", () -> 1450);
         var before = state(ip);
         for (var removal : removals) {
             ip.runBatch(removal.lines().toList());
             boolean missed = !device.isIntact(transit, "node-1", KernelEntries.read(ip, fdb));
-            device.apply(transit, "node-1", () -> 1450);
+            device.apply(transit, TunnelSource.ROUTED, "node-1", () -> 1450);
             boolean back = state(ip).equals(before) && device.isIntact(transit, "node-1", KernelEntries.read(ip, fdb));
             System.out.println(missed && back ? "back" : removal + " left " + state(ip));
         }

@@ -67,6 +67,17 @@ class TunnelsTest {
     }
 
     @Test
+    void tunnelsHaveAFixedSourceOnlyWhileTheKernelWouldChooseAnother() {
+        assertThat(inOwnNetwork(NodeWithSeveralAddresses.class))
+                .containsSubsequence(
+                        "behind NAT: 0 fixed",
+                        "a secondary address: 2 fixed",
+                        "a restart of the daemon: kept",
+                        "the only address: 0 fixed",
+                        "an alias of the router's public address: routed");
+    }
+
+    @Test
     void theReturnRoutesToOtherNodesAreRestoredWhicheverPartIsTaken() {
         var output = inOwnNetwork(
                 NodeLosingRoutes.class,
