@@ -125,6 +125,7 @@ public final class BackupCoverage {
             case DISPOSABLE -> Optional.of(Reason.DISPOSABLE);
             case SHARED -> Optional.of(Reason.SHARED_STORAGE);
             case VARIABLE_NAME -> Optional.of(Reason.VARIABLE_NAME);
+            case FILE_PER_NODE -> Optional.of(Reason.FILE_PER_NODE);
             case TASK -> Optional.of(Reason.TASK_STORAGE);
             case DATA_DIRECTORY, OTHER_HOST_PATH ->
                 sources.hostPath(mount.name()).isPresent() ? Optional.empty() : Optional.of(Reason.HOST_PATH);

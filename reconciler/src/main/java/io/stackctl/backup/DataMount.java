@@ -46,6 +46,8 @@ record DataMount(
         SHARED,
         /** A volume whose name depends on the node or the task. */
         VARIABLE_NAME,
+        /** A project's file of which each node has its own copy. */
+        FILE_PER_NODE,
         /** An anonymous volume or a writable upload, which is deleted with its task. */
         TASK,
         DATA_DIRECTORY,
@@ -106,7 +108,7 @@ record DataMount(
 
     private static List<DataMount> ofVolume(
             ServiceSpec spec, MountSpec.Volume volume, List<String> stableNames, Optional<PolicyLabel> label) {
-        Storage storage = storageOf(volume, !stableNames.isEmpty());
+        Storage storage = storageOf(spec, volume, !stableNames.isEmpty());
         boolean owns = volume.labels().containsKey(Namespace.LABEL);
         List<String> names = stableNames.isEmpty() ? List.of(volume.name().orElseThrow()) : stableNames;
         return names.stream()
@@ -114,7 +116,10 @@ record DataMount(
                 .toList();
     }
 
-    private static Storage storageOf(MountSpec.Volume volume, boolean hasStableName) {
+    private static Storage storageOf(ServiceSpec spec, MountSpec.Volume volume, boolean hasStableName) {
+        if (ArchiveConfigs.isFilePerNode(volume) && !VolumeMount.isOneOff(spec)) {
+            return Storage.FILE_PER_NODE;
+        }
         if (volume.disposable()
                 || "tmpfs".equals(volume.effectiveDriver().options().get("type"))) {
             return Storage.DISPOSABLE;

@@ -6,6 +6,7 @@ import io.stackctl.spec.DockerSocket;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.Namespace;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.archive.ArchiveConfigs;
 import io.stackctl.spec.project.ProjectLabels;
 import io.stackctl.spec.project.ProjectLifecycle;
 import io.stackctl.spec.project.SharedNamespaces;
@@ -108,7 +109,7 @@ public final class ComposeIdentity {
 
     private static boolean mayKeepData(ServiceSpec spec) {
         return AnonymousVolumes.mounts(spec).stream()
-                .filter(mount -> !mount.readOnly() && !isDockerSocket(mount))
+                .filter(mount -> !mount.readOnly() && !isDockerSocket(mount) && !ArchiveConfigs.isFilePerNode(mount))
                 .anyMatch(mount -> mount instanceof MountSpec.Bind || mount instanceof MountSpec.Volume);
     }
 

@@ -11,6 +11,7 @@ import io.stackctl.rehearsal.Forecast.Extent;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.archive.ArchiveConfigs;
 import io.stackctl.spec.project.ProjectLifecycle;
 import io.stackctl.storage.WrittenStorage;
 import java.util.ArrayList;
@@ -120,8 +121,8 @@ public final class Outages {
 
     private static boolean mayShareSocket(ServiceSpec spec) {
         return spec.container().mounts().stream()
-                .anyMatch(mount ->
-                        !mount.readOnly() && (mount instanceof MountSpec.Volume || mount instanceof MountSpec.Bind));
+                .filter(mount -> !mount.readOnly() && !ArchiveConfigs.isFilePerNode(mount))
+                .anyMatch(mount -> mount instanceof MountSpec.Volume || mount instanceof MountSpec.Bind);
     }
 
     private List<Outage> interruptionsOf(ServiceVersion old, Extent extent) {

@@ -86,9 +86,13 @@ final class DependencyRepairs {
                 .anyMatch(storage -> !storage.isWrittenBy(running, slot) && storage.isWrittenBy(other, slot));
     }
 
-    /** A task writes its revision's project files to their volume when it starts, where every service that mounts it sees them. */
+    /**
+     * A task writes its revision's project files to their volume when it starts, where every service that mounts it sees
+     * them. A running task keeps its version of a file that is mounted alone.
+     */
     static boolean replacesFilesOf(ServiceSpec running, ServiceSpec wanted, ServiceSpec other) {
         return ArchiveConfigs.projectVolumes(wanted.container()).stream()
+                .filter(mount -> !ArchiveConfigs.isFilePerNode(mount))
                 .map(MountSpec.Volume::name)
                 .filter(volume -> !mountsOf(other, volume).isEmpty())
                 .anyMatch(volume -> !filesFor(running, volume).containsAll(filesFor(wanted, volume)));

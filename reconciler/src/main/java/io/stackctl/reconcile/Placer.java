@@ -68,8 +68,10 @@ final class Placer implements Stage {
         draft.addresses().load(draft.state(), networksThatMayNeedGateways(draft, candidates));
         // Tasks that use volumes or belong to a co-located group go first, because they have the fewest eligible nodes.
         var slotHomes = new SlotHomes(draft);
-        Function<Candidate, Optional<VolumeScheduler.Home>> home =
-                candidate -> slotHomes.of(draft.spec(candidate.service()), candidate.slotTasks(), candidate.task());
+        Function<Candidate, Optional<VolumeScheduler.Home>> home = candidate -> slotHomes
+                .of(draft.spec(candidate.service()), candidate.slotTasks(), candidate.task())
+                .or(() -> FileHomes.of(draft.state(), candidate.service(), candidate.slotTasks(), candidate.task())
+                        .map(node -> new VolumeScheduler.Home(node, Optional.empty())));
         var byVolumes = candidates.stream()
                 .collect(Collectors.partitioningBy(candidate -> VolumeMount.any(draft.spec(candidate.task()))
                         || home.apply(candidate).isPresent()

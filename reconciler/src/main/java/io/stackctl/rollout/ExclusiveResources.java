@@ -6,6 +6,7 @@ import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.NodeAccess;
 import io.stackctl.spec.PortSpec;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.archive.ArchiveConfigs;
 import io.stackctl.spec.project.SharedNamespaces;
 import java.util.List;
 import java.util.Optional;
@@ -65,6 +66,7 @@ public final class ExclusiveResources {
             }
             case MountSpec.Volume volume ->
                 OrderReason.WRITABLE_DATA.when(!volume.readOnly()
+                        && !ArchiveConfigs.isFilePerNode(volume)
                         && (volume.name().isPresent() || !AnonymousVolumes.isTemporary(volume.target())));
             case MountSpec.NamedPipe _ -> Optional.of(OrderReason.DEVICE);
             case MountSpec.Tmpfs _ -> Optional.empty();

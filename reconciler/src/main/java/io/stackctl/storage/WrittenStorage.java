@@ -9,6 +9,7 @@ import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.Platform;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.archive.ArchiveConfigs;
 import io.stackctl.template.GoTemplate;
 import io.stackctl.template.TemplateException;
 import io.stackctl.view.TaskPlaceholders;
@@ -51,7 +52,9 @@ public record WrittenStorage(String name, boolean local) {
             return Optional.of(new WrittenStorage(
                     expandPlaceholders(bind.source(), spec, slot).replaceAll("/$", ""), true));
         }
-        return mount instanceof MountSpec.Volume volume && volume.name().isPresent()
+        return mount instanceof MountSpec.Volume volume
+                        && volume.name().isPresent()
+                        && !ArchiveConfigs.isFilePerNode(volume)
                 ? Optional.of(
                         new WrittenStorage(expandPlaceholders(volume.name().get(), spec, slot), volume.onNodeDisk()))
                 : Optional.empty();

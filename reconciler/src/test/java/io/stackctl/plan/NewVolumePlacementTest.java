@@ -7,6 +7,7 @@ import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Slot;
+import io.stackctl.rollout.ExclusiveResources;
 import io.stackctl.schedule.NodeLoads;
 import io.stackctl.spec.ConfigSpec;
 import io.stackctl.spec.ContentVersion;
@@ -17,6 +18,7 @@ import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.StackSpec;
 import io.stackctl.spec.archive.ArchiveConfigs;
+import io.stackctl.storage.WrittenStorage;
 import io.stackctl.volume.VolumeScheduler;
 import java.util.List;
 import java.util.Map;
@@ -97,6 +99,20 @@ class NewVolumePlacementTest {
         assertThat(HazardText.tokens(deploys.deploy(withArchive(retry, ArchiveConfigs.SYNCED))
                         .hazards()))
                 .doesNotContain("detach:demo_web:/conf");
+    }
+
+    @Test
+    void aFileOnEachNodeReplacesCopiesWithoutAHazardAndLetsTasksOverlap() {
+        ServiceSpec web = service("web").withMode(new Mode.Replicated(2));
+        deploys.deploy(withArchive(web, ArchiveConfigs.WRITABLE));
+        deploys.settle();
+        ServiceSpec kept = Specs.withFilePerNode(web);
+
+        assertThat(deploys.accepted(withArchive(kept, ArchiveConfigs.SYNCED), Deploys.PLAIN)
+                        .hazards())
+                .isEmpty();
+        assertThat(ExclusiveResources.of(kept)).isEmpty();
+        assertThat(WrittenStorage.of(kept, new Slot.Replica(1))).isEmpty();
     }
 
     private void locate(String name, String node) {

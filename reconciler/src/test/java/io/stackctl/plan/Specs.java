@@ -24,6 +24,7 @@ import io.stackctl.spec.SecretSpec;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.StackSpec;
 import io.stackctl.spec.TaskTimings;
+import io.stackctl.spec.project.SourceLabel;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -139,6 +140,22 @@ public final class Specs {
                 .withFiles(
                         secrets.stream().map(Specs::reference).toList(),
                         configs.stream().map(Specs::reference).toList()));
+    }
+
+    /** Mounts a project's file {@code conf} at {@code /conf}, with a copy on each node. */
+    public static ServiceSpec withFilePerNode(ServiceSpec spec) {
+        var labels = Map.of(
+                SourceLabel.LABEL, "./conf", SourceLabel.FILE_LABEL, "true", MountSpec.Volume.DISPOSABLE_LABEL, "true");
+        return mounts(
+                spec,
+                new MountSpec.Volume(
+                        Optional.of("conf"),
+                        "/conf",
+                        false,
+                        true,
+                        Optional.of("conf"),
+                        Immutable.sorted(labels),
+                        Optional.empty()));
     }
 
     static ServiceSpec mounts(ServiceSpec spec, MountSpec... mounts) {

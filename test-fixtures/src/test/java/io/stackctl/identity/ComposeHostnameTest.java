@@ -10,7 +10,9 @@ import io.stackctl.spec.Immutable;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.project.ProjectLifecycle;
+import io.stackctl.spec.project.SourceLabel;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -34,6 +36,7 @@ class ComposeHostnameTest {
 
         assertThat(List.of(
                         mounting(SOCKET),
+                        mounting(SOCKET, filePerNode()),
                         mounting(SOCKET, volume(true), bind("/etc/localtime", true)),
                         plain.withContainer(plain.container().withCommand(command))))
                 .allSatisfy(spec -> {
@@ -71,6 +74,18 @@ class ComposeHostnameTest {
                 false,
                 Optional.empty(),
                 Immutable.emptyMap(),
+                Optional.empty());
+    }
+
+    private static MountSpec filePerNode() {
+        var labels = Map.of(SourceLabel.FILE_LABEL, "true", MountSpec.Volume.DISPOSABLE_LABEL, "true");
+        return new MountSpec.Volume(
+                Optional.of("conf"),
+                "/conf",
+                false,
+                true,
+                Optional.of("conf"),
+                Immutable.sorted(labels),
                 Optional.empty());
     }
 }

@@ -12,6 +12,8 @@ final class BindListing {
     private static final int MAX_LISTED = 3;
     private static final String CARRIED_OVER_WRITES_NOTE =
             "; the writes of current tasks are carried over on the volume's node, and lost on other nodes";
+    private static final String PER_NODE_NOTE =
+            "; each node has its own copy (`x-bind: sync` keeps all tasks with one copy)";
 
     private BindListing() {}
 
@@ -38,7 +40,8 @@ final class BindListing {
                         + wording.apply(reason) + ")"
                         + files.map(tree -> tree.isEmptyFile() ? "; no content is sent" : "; " + upload(tree, ""))
                                 .orElse("")
-                        + (replacesWritableCopies ? CARRIED_OVER_WRITES_NOTE : "");
+                        + (bind.perNode() ? PER_NODE_NOTE : "")
+                        + (replacesWritableCopies && !bind.perNode() ? CARRIED_OVER_WRITES_NOTE : "");
             case Outcome.NodeDirectory() -> "data directory on the node, created if missing; tasks stay with it";
             case Outcome.NodePath _ -> "path on the node";
         };

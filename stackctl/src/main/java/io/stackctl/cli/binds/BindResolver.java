@@ -2,8 +2,6 @@ package io.stackctl.cli.binds;
 
 import io.stackctl.cli.binds.BindSource.Origin;
 import io.stackctl.diagnostic.Diagnostics;
-import io.stackctl.spec.Mode;
-import io.stackctl.spec.Rollout;
 import io.stackctl.spec.ServiceSpec;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,8 +32,13 @@ final class BindResolver {
      * A bind mount source and how it is deployed.
      *
      * @param volumeRoot for a volume, the path that the volume replaces: the source, or a directory that contains it
+     * @param perNode whether the source is a single file of whose volume each node has its own copy
      */
-    record Resolved(BindSource source, Outcome outcome, BindSource volumeRoot) {
+    record Resolved(BindSource source, Outcome outcome, BindSource volumeRoot, boolean perNode) {
+        Resolved(BindSource source, Outcome outcome, BindSource volumeRoot) {
+            this(source, outcome, volumeRoot, false);
+        }
+
         Optional<String> subpath() {
             return Optional.of(volumeDirectory().relativize(source.path()).toString())
                     .filter(path -> !path.isEmpty());
@@ -93,7 +96,9 @@ final class BindResolver {
         var resolved = new TreeMap<Path, Resolved>();
         for (var source : all.values()) {
             try {
-                resolved.put(source.path(), resolve(source, bound.contains(source)));
+                Resolved bind = resolve(source, bound.contains(source));
+                boolean perNode = bind.isFileVolume() && isPerNode(source);
+                resolved.put(source.path(), new Resolved(source, bind.outcome(), bind.volumeRoot(), perNode));
             } catch (BindProblem problem) {
                 diagnostics.add(problem.at(source.span()));
             }
@@ -111,11 +116,22 @@ final class BindResolver {
 
     /**
      * Whether to mount the volume inside the bind mount of its parent directory, {@code outer}. If that directory is an
-     * upload, the volume is mounted only if a task already mounts it.
+     * upload, the volume is mounted only if a task already mounts it. A file on each node needs a bind of its own, because
+     * it would be empty on a new node.
      */
     private boolean shouldMountInside(BindSource outer, BindSource volume) {
-        return deployed.isMounted(names.volume(volume))
-                || !(deployed.isUploaded(names.config(outer)) || outer.hasExplicitBindMode("upload"));
+        return !deployed.isFilePerNode(names.volume(volume))
+                && (deployed.isMounted(names.volume(volume))
+                        || !(deployed.isUploaded(names.config(outer)) || outer.hasExplicitBindMode("upload")));
+    }
+
+    /** A deployed file stays what it is, so that scaling neither replaces tasks nor separates them from their data. */
+    private boolean isPerNode(BindSource file) throws BindProblem {
+        return file.explicitBindMode().isEmpty()
+                && (hasVolume(file)
+                        ? deployed.isFilePerNode(names.volume(file))
+                        : SingleFiles.needsCopyPerNode(
+                                file, users.apply(file), deployed.hasWritableCopies(names.config(file))));
     }
 
     /**
@@ -147,8 +163,12 @@ final class BindResolver {
         if (hasVolume(source)
                 && deployed.isFileVolume(names.volume(source))
                         .orElseGet(() -> SingleFiles.looksLikeFile(source, bound))) {
+            SingleFiles.Content content = SingleFiles.ofExistingVolume(source, bound);
+            // A node without a copy can get the file only from the project.
             return new Resolved(
-                    source, classifier.fileVolume(source, SingleFiles.ofExistingVolume(source, bound)), source);
+                    source,
+                    classifier.fileVolume(source, isPerNode(source) ? SingleFiles.Content.LOCAL_FILE : content),
+                    source);
         }
         var volume = volumeRoot.get();
         var subpath = volume.path().relativize(source.path()).toString();
@@ -163,19 +183,12 @@ final class BindResolver {
     }
 
     private Outcome classifyNewPath(BindSource source) throws BindProblem {
-        List<ServiceSpec> services = users.apply(source);
-        boolean hasOneTask = services.size() == 1
-                && services.getFirst().mode() instanceof Mode.Replicated(int replicas)
-                && replicas <= 1;
-        boolean startsFirst = services.stream().anyMatch(spec -> spec.update().order() == Rollout.Order.START_FIRST);
-        boolean needsAnyNode =
-                (!hasOneTask && !SingleFiles.isForWriting(source)) || deployed.hasWritableCopies(names.config(source));
-        Optional<SingleFiles.Content> file = SingleFiles.ofNewPath(source, needsAnyNode, startsFirst);
+        Optional<SingleFiles.Content> file = SingleFiles.ofNewPath(source);
         boolean lacksUpload = Files.notExists(source.path()) && deployed.isUploaded(names.config(source));
         if (file.isPresent() && lacksUpload && source.explicitBindMode().isEmpty()) {
             return classifier.upload(source); // Fails, instead of replacing the uploaded file with an empty one.
         }
-        if (SingleFiles.losesJournal(source, services)) {
+        if (SingleFiles.losesJournal(source, users.apply(source))) {
             throw BindProblem.databaseFile(source.name());
         }
         return file.isPresent() ? classifier.fileVolume(source, file.get()) : classifier.classify(source);

@@ -161,11 +161,21 @@ public record DeployedBinds(
 
     /** Whether the volume replaces a single file; empty if its labels are unknown. */
     Optional<Boolean> isFileVolume(String volume) {
-        Map<String, String> labels = mounts().filter(mount -> mount.name().equals(Optional.of(volume)))
+        Map<String, String> labels = labelsOf(volume);
+        return SourceLabel.of(labels).map(_ -> labels.containsKey(SourceLabel.FILE_LABEL));
+    }
+
+    /** Whether the volume replaces a single file, of which each node has its own copy. */
+    boolean isFilePerNode(String volume) {
+        return ArchiveConfigs.marksFilePerNode(labelsOf(volume));
+    }
+
+    /** Those of a current mount come first, because the engine never changes the labels of a volume. */
+    private Map<String, String> labelsOf(String volume) {
+        return mounts().filter(mount -> mount.name().equals(Optional.of(volume)))
                 .<Map<String, String>>map(MountSpec.Volume::labels)
                 .findFirst()
                 .orElse(volumes.getOrDefault(volume, Map.of()));
-        return SourceLabel.of(labels).map(_ -> labels.containsKey(SourceLabel.FILE_LABEL));
     }
 
     /** Whether the config's files are written to a volume. */

@@ -259,6 +259,9 @@ final class ServiceBinds {
         if (bind.isFileVolume()) {
             volumeLabels.put(SourceLabel.FILE_LABEL, "true");
         }
+        if (bind.perNode()) {
+            volumeLabels.put(MountSpec.Volume.DISPOSABLE_LABEL, "true");
+        }
         mounts.add(new MountSpec.Volume(
                 Optional.of(names.volume(source)),
                 target,

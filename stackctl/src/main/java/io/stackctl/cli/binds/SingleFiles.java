@@ -1,7 +1,9 @@
 package io.stackctl.cli.binds;
 
 import io.stackctl.cli.binds.BindSource.Origin;
+import io.stackctl.spec.Mode;
 import io.stackctl.spec.MountSpec;
+import io.stackctl.spec.Rollout;
 import io.stackctl.spec.ServiceSpec;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -10,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Decides whether a bound file gets a volume of its own, which keeps what tasks write to it but ties them to one node. */
+/** Decides whether a bound file gets a volume of its own, which keeps what tasks write to it, and whether that ties them to one node. */
 final class SingleFiles {
     private SingleFiles() {}
 
@@ -21,14 +23,8 @@ final class SingleFiles {
         LOCAL_FILE
     }
 
-    /**
-     * Classifies a path without a volume. Returns empty if it is not a file or needs no volume.
-     *
-     * @param needsAnyNode whether several tasks seem only to read the path, or it already runs as an upload
-     * @param startsFirst whether a service that mounts the path asks for {@code order: start-first}
-     */
-    static Optional<Content> ofNewPath(BindSource source, boolean needsAnyNode, boolean startsFirst)
-            throws BindProblem {
+    /** Classifies a path without a volume. Returns empty if it is not a file or needs no volume. */
+    static Optional<Content> ofNewPath(BindSource source) throws BindProblem {
         if (source.origin() == Origin.ABSOLUTE || !isFile(source)) {
             return Optional.empty();
         }
@@ -43,13 +39,25 @@ final class SingleFiles {
             // Local state may be a developer's test data, so the user must choose whether to send it.
             return source.path().toFile().length() == 0 ? Optional.of(Content.EMPTY) : Optional.empty();
         }
-        return needsAnyNode || (startsFirst && isConfiguration(source))
-                ? Optional.empty()
-                : Optional.of(Content.LOCAL_FILE);
+        return Optional.of(Content.LOCAL_FILE);
+    }
+
+    /**
+     * Whether each node gets its own copy of a file's new volume. One copy would put all of the file's tasks on one node and
+     * keep them from overlapping, which is too high a price for a file that they may never write.
+     *
+     * @param runsAsUpload whether tasks already have writable copies, on whichever nodes they run
+     */
+    static boolean needsCopyPerNode(BindSource source, List<ServiceSpec> users, boolean runsAsUpload) {
+        boolean hasOneTask =
+                users.size() == 1 && users.getFirst().mode() instanceof Mode.Replicated(int replicas) && replicas <= 1;
+        boolean startsFirst = users.stream().anyMatch(spec -> spec.update().order() == Rollout.Order.START_FIRST);
+        return !isState(source.path())
+                && (runsAsUpload || (!hasOneTask && !isForWriting(source)) || (startsFirst && isConfiguration(source)));
     }
 
     /** Whether the file is evidently there for tasks to write: it is empty, or is mounted where programs keep data. */
-    static boolean isForWriting(BindSource source) {
+    private static boolean isForWriting(BindSource source) {
         return !isConfiguration(source)
                 && (source.path().toFile().length() == 0
                         || writableTargets(source)

@@ -161,7 +161,6 @@ class DeployedBindsTest {
         var zone = project.write("zone.db", "www IN A 192.0.2.1");
         assertThat(deploy("{type: bind, source: ./zone.db, target: /etc/zone.db, x-bind: upload}"))
                 .isEmpty();
-        assertThat(deploy("./zone.db:/etc/zone.db")).isEmpty();
 
         Files.delete(zone);
         assertThat(resolve("./zone.db:/etc/zone.db").diagnostics().errors()).hasSize(1);
@@ -195,14 +194,57 @@ class DeployedBindsTest {
     }
 
     @Test
-    void aFileThatSeveralTasksMountOrThatRunsAsAnUploadIsKeptOnlyOnRequest() throws IOException {
+    void aFileThatSeveralTasksMountHasACopyOnEachNodeUntilItIsSynced() throws IOException {
         project.write("settings", "x");
 
-        assertThat(deploy("./settings:/a", "./settings:/b")).isEmpty();
-        assertThat(deploy("./settings:/a")).isEmpty();
-        assertThat(last.listing()).singleElement().asString().contains("`x-bind: sync` keeps writes");
+        assertThat(deploy("./settings:/a", "./settings:/b:ro"))
+                .containsExactly("s0:/a=dir.settings/settings", "s1:/b=dir.settings/settings");
+        assertThat(perNode()).containsExactly(true, true);
+        assertThat(last.listing()).hasSize(2).allMatch(line -> line.contains("each node has its own copy"));
+
+        services = List.of();
+        deploy("./settings:/a");
+        assertThat(perNode()).as("for one task, after a removal").containsExactly(true);
+
         assertThat(deploy("{type: bind, source: ./settings, target: /a, x-bind: sync}"))
                 .containsExactly("s0:/a=dir.settings/settings");
+        assertThat(perNode()).containsExactly(false);
+
+        deploy("./settings:/a", "./settings:/b");
+        assertThat(perNode()).containsExactly(false, false);
+    }
+
+    @Test
+    void aFileOnEachNodeIsNeverSentEmptyForLackOfALocalOne() throws IOException {
+        var file = project.write("conf/settings", "x");
+        project.write("conf/other", "x");
+        deploy("./conf/settings:/a", "./conf/settings:/b");
+
+        assertThat(resolve("./conf:/conf:ro").stack().orElseThrow().services())
+                .allSatisfy(service -> assertThat(service.container().mounts()).isEmpty());
+
+        Files.delete(file);
+        assertThat(resolve("./conf/settings:/a").diagnostics().errors())
+                .extracting(Diagnostic::message)
+                .containsExactly("`./conf/settings` does not exist");
+    }
+
+    @Test
+    void aWritableUploadOfAFileGetsACopyOnEachNode() throws IOException {
+        project.write("users.json", "{}");
+        assertThat(deploy("{type: bind, source: ./users.json, target: /data/users.json, x-bind: upload}"))
+                .isEmpty();
+
+        deploy("./users.json:/data/users.json");
+
+        assertThat(perNode()).containsExactly(true);
+    }
+
+    private List<Boolean> perNode() {
+        return services.stream()
+                .flatMap(service -> service.container().mounts().stream())
+                .map(ArchiveConfigs::isFilePerNode)
+                .toList();
     }
 
     @Test
@@ -342,19 +384,21 @@ class DeployedBindsTest {
         project.write("results.csv", "");
         project.write("users.json", "{}");
         for (String mount : List.of("./results.csv:/app/results.csv", "./users.json:/app/data/users.json")) {
-            assertThat(deploy(mount, mount)).hasSize(2);
+            deploy(mount, mount);
+            assertThat(perNode()).containsExactly(false, false);
         }
     }
 
     @Test
-    void configurationAndDeployedUploadsOfSeveralTasksStayUploads() throws IOException {
+    void configurationOfSeveralTasksHasACopyOnEachNode() throws IOException {
         project.write("app.env", "");
         project.write("settings.json", "{}");
         for (String mount : List.of(
                 "./app.env:/data/app.env",
                 "./settings.json:/app/settings.json",
                 "./settings.json:/data/settings.json")) {
-            assertThat(deploy(mount, mount)).isEmpty();
+            deploy(mount, mount);
+            assertThat(perNode()).containsExactly(true, true);
         }
     }
 }

@@ -179,7 +179,10 @@ final class ProjectVolumes {
                         Kind.BROKEN, "config " + file.reference().name() + " is missing"));
         appliedArchives.put(name(mount), file.content());
         return change(context, mount, volume -> {
+            // The copies of a file on each node must all follow the project, because a new node would get the empty
+            // file.
             if (mount.labels().containsKey(SourceLabel.FILE_LABEL)
+                    && !ArchiveConfigs.isFilePerNode(mount)
                     && ProjectSync.wouldEmptyFile(volume, content.toArray())) {
                 return;
             }

@@ -1,0 +1,147 @@
+package io.stackctl.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stackctl.e2e.LabCluster.TaskLine;
+import io.stackctl.fixtures.Await;
+import io.stackctl.fixtures.engine.TestImages;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/** A project's writable files that several tasks mount, on two nodes. */
+@Tag("cluster")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Execution(ExecutionMode.SAME_THREAD)
+class ClusterBoundFilesTest {
+    private static final String COMMON = """
+            x-common: &common
+              image: %s
+              command: [sleep, "100000"]
+              restart: always
+              stop_signal: SIGKILL
+              x-drain: 0s
+            """.formatted(TestImages.BOX);
+
+    private LabCluster cluster;
+    private Member manager;
+
+    @BeforeAll
+    void found() {
+        cluster = LabCluster.found(1, 1);
+        manager = cluster.member(1);
+    }
+
+    @AfterAll
+    void close() {
+        cluster.keepLogs("bound-files");
+        cluster.close();
+    }
+
+    @Test
+    void replicasSpreadAndKeepTheirWrites() {
+        var mount = "./app.conf:/etc/app.conf";
+        manager.write("app.conf", "one ");
+        deployReplicas("{type: bind, source: ./app.conf, target: /etc/app.conf, x-bind: upload}", 1);
+        shell("site_web.1", "printf a >> /etc/app.conf");
+        shell("site_web.2", "printf b >> /etc/app.conf");
+
+        assertThat(deployReplicas(mount, 1)).contains("each node has its own copy");
+        assertThat(manager.run("backup", "status", "-o", "json", "site").out()).contains("file-per-node");
+        assertThat(nodes("site")).doesNotHaveDuplicates();
+        assertThat(filesOfReplicas()).as("the uploads are taken over").containsExactly("one a", "one b");
+
+        manager.good("restart", "site");
+        deployReplicas(mount, 2);
+        assertThat(filesOfReplicas()).containsExactly("one a", "one b");
+
+        var worker = cluster.member(2);
+        var before = cluster.runningByHost(manager, "site").get(worker.name());
+        worker.host().powerOff();
+        worker.powerOn();
+        Await.until("the worker has a new task", LabCluster.LIMIT, () -> {
+            var running = cluster.runningByHost(manager, "site").getOrDefault(worker.name(), List.of());
+            return !running.isEmpty() && !running.equals(before);
+        });
+        assertThat(filesOfReplicas()).containsExactly("one a", "one b");
+
+        manager.write("app.conf", "");
+        deployReplicas(mount, 2);
+        assertThat(filesOfReplicas()).containsExactly("", "");
+
+        manager.good("node", "update", "--availability", "drain", worker.name());
+        cluster.awaitRunning(manager, "site", 2);
+        assertThat(nodes("site")).containsOnly(manager.name());
+        manager.good("node", "update", "--availability", "active", worker.name());
+
+        manager.good("rm", "--volumes", "--yes", "site");
+        assertThat(manager.good("volume", "ls")).doesNotContain("site_");
+    }
+
+    @Test
+    void servicesSeeWhatAJobAndTheOthersWrite() {
+        manager.write("settings.json", "sent ");
+        deploy("shop", """
+                services:
+                  setup:
+                    <<: *common
+                    restart: "no"
+                    command: [sh, -c, "printf 'key ' >> /settings.json"]
+                    volumes: ["./settings.json:/settings.json"]
+                  web: &service
+                    <<: *common
+                    volumes: ["./settings.json:/settings.json"]
+                    depends_on: {setup: {condition: service_completed_successfully}}
+                    deploy: {update_config: {monitor: 100ms}}
+                  worker: *service
+                """);
+
+        shell("shop_web", "printf 'web ' >> /settings.json");
+        manager.good("run", "--no-deps", "shop_web", "--", "sh", "-c", "printf run >> /settings.json");
+        manager.good("restart", "shop_worker");
+
+        assertThat(shell("shop_worker", "cat /settings.json")).isEqualTo("sent key web run");
+        manager.good("rm", "--volumes", "--yes", "shop");
+    }
+
+    private String deployReplicas(String mount, int release) {
+        return deploy("site", """
+                services:
+                  web:
+                    <<: *common
+                    environment: {RELEASE: "%d"}
+                    volumes: [%s]
+                    deploy: {replicas: 2, update_config: {order: start-first, monitor: 100ms}}
+                """.formatted(release, mount));
+    }
+
+    private String deploy(String stack, String services) {
+        var file = manager.write(stack + ".yml", COMMON + services);
+        var run = manager.run("deploy", "--project", "--timeout", "2m", "-c", file.toString(), stack);
+        assertThat(run.code()).as(run.all()).isZero();
+        return run.all();
+    }
+
+    private String shell(String task, String script) {
+        return manager.good("exec", task, "--", "sh", "-ec", script).strip();
+    }
+
+    private List<String> filesOfReplicas() {
+        return Stream.of("site_web.1", "site_web.2")
+                .map(task -> shell(task, "cat /etc/app.conf"))
+                .toList();
+    }
+
+    private List<String> nodes(String stack) {
+        return cluster.tasks(manager, stack).stream()
+                .filter(TaskLine::running)
+                .map(TaskLine::node)
+                .toList();
+    }
+}
