@@ -16,6 +16,9 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** Finds the node that has a task's copy of a {@linkplain ArchiveConfigs#isFilePerNode file on each node}. */
 final class FileHomes {
@@ -35,15 +38,17 @@ final class FileHomes {
                 .filter(other -> !other.equals(task) && other.node().isPresent())
                 .toList();
         if (earlier.isEmpty()) {
-            return hasReplicas(spec)
-                    ? Optional.empty()
-                    : nodeOfOtherUser(state, service, files).or(() -> nodeWithCopy(state, files));
+            return (hasReplicas(spec) ? Optional.<NodeId>empty() : nodeOfOtherUser(state, service, files))
+                    .or(() -> nodeWithUnusedCopy(state, service, files));
         }
         Task last = earlier.stream()
                 .filter(other -> other.status().runningSince().isPresent())
                 .findFirst()
                 .orElse(earlier.getFirst());
-        if (last.moving() || earlier.getFirst().phase() == Phase.REJECTED) {
+        // A rejection of another version, as for a mistyped image, says nothing about the node.
+        Task newest = earlier.getFirst();
+        if (last.moving()
+                || (newest.phase() == Phase.REJECTED && newest.version().equals(task.version()))) {
             return Optional.empty();
         }
         return VolumeMount.isOneOff(spec) && !hasReplicas(spec)
@@ -81,10 +86,17 @@ final class FileHomes {
     }
 
     /** After {@code stop} or {@code rm}, no task is left to tell. */
-    private static Optional<NodeId> nodeWithCopy(ClusterState state, List<String> files) {
+    private static Optional<NodeId> nodeWithUnusedCopy(ClusterState state, Service service, List<String> files) {
+        Set<NodeId> used = state.tasks()
+                .of(service.id())
+                .values()
+                .filter(Task::occupiesSlot)
+                .flatMap(task -> task.node().stream())
+                .collect(Collectors.toCollection(TreeSet::new));
         return state.nodes()
                 .values()
                 .filter(node -> node.takesNewTasks()
+                        && !used.contains(node.id())
                         && !Collections.disjoint(node.description().unrecordedVolumes(), files))
                 .map(Node::id)
                 .findFirst();

@@ -107,12 +107,13 @@ public record VolumeAdoption(List<Change> changes, List<String> notes, List<Stri
                                 .isPresent()
                         || sharedStorage.isSharedEverywhere(name));
         if (!uses.isEmpty()) {
-            // Skip volumes that running tasks mount: the reconciler records their location from those tasks.
+            // Skip volumes that tie running tasks to a node: the reconciler records their location from those tasks.
             TasksBySpec.matching(
                             state, spec -> VolumeMount.any(spec) && !spec.mode().onEachNode())
                     .filter(task ->
                             task.shouldRun() && task.alive() && task.node().isPresent())
                     .flatMap(task -> VolumeMount.of(state.spec(task.spec()), task.slot()).stream())
+                    .filter(VolumeMount::pinsToNode)
                     .forEach(mount -> uses.remove(mount.name()));
         }
         return uses;

@@ -37,6 +37,29 @@ class FileHomesTest {
     }
 
     @Test
+    void theRejectionOfAnotherVersionDoesNotCountAgainstTheNode() {
+        deploys.deploy(Specs.stack("demo", service("web", new Mode.Replicated(1))));
+        Task corrected = new Task(
+                NEXT.key(),
+                NEXT.version().next(),
+                NEXT.slot(),
+                NEXT.node(),
+                NEXT.desired(),
+                NEXT.status(),
+                NEXT.serving(),
+                NEXT.creationOrder(),
+                NEXT.createdAt(),
+                NEXT.after(),
+                NEXT.notBefore(),
+                NEXT.attempts(),
+                NEXT.addresses(),
+                NEXT.waitReason());
+
+        assertThat(home("web", Tasks.task(1, "c", Phase.RUNNING), Tasks.task(1, "c", Phase.REJECTED), corrected))
+                .contains("c");
+    }
+
+    @Test
     void singleTasksAndJobsJoinTheOtherUsersButReplicasSpread() {
         ServiceSpec web = service("web", new Mode.Replicated(1));
         deploys.deploy(Specs.stack("demo", web));
@@ -57,7 +80,7 @@ class FileHomesTest {
 
     @Test
     void aTaskWithoutHistoryReturnsToTheNodeThatReportsTheFile() {
-        deploys.deploy(Specs.stack("demo", service("web", new Mode.Replicated(1))));
+        deploys.deploy(Specs.stack("demo", service("web", new Mode.Replicated(2))));
         assertThat(home("web", NEXT)).isEmpty();
 
         Node node = Deploys.node("b");
@@ -65,6 +88,9 @@ class FileHomesTest {
                 new Change.PutNode(node.with(node.description().withUnrecordedVolumes(List.of("conf")), Tasks.START)));
 
         assertThat(home("web", NEXT)).contains("b");
+
+        deploys.settle();
+        assertThat(home("web", NEXT)).as("another replica uses that copy").isEmpty();
     }
 
     /** The last of the slot's tasks is the one to place. */

@@ -2,6 +2,7 @@ package io.stackctl.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stackctl.cli.CliRun;
 import io.stackctl.e2e.LabCluster.TaskLine;
 import io.stackctl.fixtures.Await;
 import io.stackctl.fixtures.engine.TestImages;
@@ -61,6 +62,13 @@ class ClusterBoundFilesTest {
         deployReplicas(mount, 2);
         assertThat(filesOfReplicas()).containsExactly("one a", "one b");
 
+        manager.write("app.conf", "broken");
+        assertThat(deploy("site", replicas(mount, 2)).code()).as("rolled back").isEqualTo(3);
+        manager.write("app.conf", "one ");
+        shell("site_web.1", "printf c >> /etc/app.conf");
+        manager.good("restart", "site");
+        assertThat(filesOfReplicas()).containsExactly("one ac", "one b");
+
         var worker = cluster.member(2);
         var before = cluster.runningByHost(manager, "site").get(worker.name());
         worker.host().powerOff();
@@ -69,7 +77,7 @@ class ClusterBoundFilesTest {
             var running = cluster.runningByHost(manager, "site").getOrDefault(worker.name(), List.of());
             return !running.isEmpty() && !running.equals(before);
         });
-        assertThat(filesOfReplicas()).containsExactly("one a", "one b");
+        assertThat(filesOfReplicas()).containsExactly("one ac", "one b");
 
         manager.write("app.conf", "");
         deployReplicas(mount, 2);
@@ -80,6 +88,18 @@ class ClusterBoundFilesTest {
         assertThat(nodes("site")).containsOnly(manager.name());
         manager.good("node", "update", "--availability", "active", worker.name());
 
+        shell("site_web.1", "printf chosen >> /etc/app.conf");
+        var synced = replicas("{type: bind, source: ./app.conf, target: /etc/app.conf, x-bind: sync}", 2);
+        assertThat(deploy("site", synced).err()).contains("volume move --use-existing");
+        var volume = manager.good("volume", "ls", "--quiet")
+                .lines()
+                .filter(name -> name.startsWith("site_"))
+                .findFirst()
+                .orElseThrow();
+        manager.good("volume", "move", "--use-existing", volume, manager.name());
+        deployed("site", synced);
+        assertThat(filesOfReplicas()).containsExactly("chosen", "chosen");
+
         manager.good("rm", "--volumes", "--yes", "site");
         assertThat(manager.good("volume", "ls")).doesNotContain("site_");
     }
@@ -87,7 +107,7 @@ class ClusterBoundFilesTest {
     @Test
     void servicesSeeWhatAJobAndTheOthersWrite() {
         manager.write("settings.json", "sent ");
-        deploy("shop", """
+        deployed("shop", """
                 services:
                   setup:
                     <<: *common
@@ -107,23 +127,41 @@ class ClusterBoundFilesTest {
         manager.good("restart", "shop_worker");
 
         assertThat(shell("shop_worker", "cat /settings.json")).isEqualTo("sent key web run");
+
+        manager.write("settings.json", "edited");
+        var file = manager.host().directory().resolve("shop.yml").toString();
+        manager.good("deploy", "--project", "--service", "web", "--no-deps", "-c", file, "shop");
+        assertThat(shell("shop_web", "cat /settings.json")).isEqualTo("edited");
+        assertThat(shell("shop_worker", "cat /settings.json")).isEqualTo("sent key web run");
         manager.good("rm", "--volumes", "--yes", "shop");
     }
 
     private String deployReplicas(String mount, int release) {
-        return deploy("site", """
+        return deployed("site", replicas(mount, release));
+    }
+
+    private static String replicas(String mount, int release) {
+        return """
                 services:
                   web:
                     <<: *common
+                    command: [sh, -c, "! grep broken /etc/app.conf && exec sleep 100000"]
                     environment: {RELEASE: "%d"}
                     volumes: [%s]
-                    deploy: {replicas: 2, update_config: {order: start-first, monitor: 100ms}}
-                """.formatted(release, mount));
+                    deploy:
+                      replicas: 2
+                      update_config: {order: start-first, monitor: 1s, failure_action: rollback}
+                      rollback_config: {order: start-first, monitor: 100ms}
+                """.formatted(release, mount);
     }
 
-    private String deploy(String stack, String services) {
+    private CliRun deploy(String stack, String services) {
         var file = manager.write(stack + ".yml", COMMON + services);
-        var run = manager.run("deploy", "--project", "--timeout", "2m", "-c", file.toString(), stack);
+        return manager.run("deploy", "--project", "--timeout", "2m", "-c", file.toString(), stack);
+    }
+
+    private String deployed(String stack, String services) {
+        var run = deploy(stack, services);
         assertThat(run.code()).as(run.all()).isZero();
         return run.all();
     }

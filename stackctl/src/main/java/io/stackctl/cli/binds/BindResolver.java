@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Decides where the data of each bind mount source is stored. A path stays in the volume that already holds it; only a
@@ -23,6 +24,10 @@ final class BindResolver {
     private final DeployedBinds deployed;
     private final BindClassifier classifier;
     private final Function<BindSource, List<ServiceSpec>> users;
+
+    /** Whether a mount of the path has another owner than a volume would, which has only one. */
+    private final Predicate<BindSource> hasSeveralOwners;
+
     private final IgnoredUploads ignoredUploads;
 
     /** The paths that already have a volume. */
@@ -70,7 +75,9 @@ final class BindResolver {
             DeployedBinds deployed,
             WorkTree project,
             Function<BindSource, List<ServiceSpec>> users,
+            Predicate<BindSource> hasSeveralOwners,
             IgnoredUploads ignoredUploads) {
+        this.hasSeveralOwners = hasSeveralOwners;
         this.users = users;
         this.ignoredUploads = ignoredUploads;
         this.paths = paths;
@@ -191,7 +198,10 @@ final class BindResolver {
         if (SingleFiles.losesJournal(source, users.apply(source))) {
             throw BindProblem.databaseFile(source.name());
         }
-        return file.isPresent() ? classifier.fileVolume(source, file.get()) : classifier.classify(source);
+        boolean staysUpload = file.isPresent() && isPerNode(source) && hasSeveralOwners.test(source);
+        return file.isPresent() && !staysUpload
+                ? classifier.fileVolume(source, file.get())
+                : classifier.classify(source);
     }
 
     /**
@@ -250,6 +260,13 @@ final class BindResolver {
                                 + name + "` and deploy again"));
             }
         }
+        existingVolumes.values().stream()
+                .filter(file -> !resolved.containsKey(file.path())
+                        && deployed.isFilePerNode(names.volume(file))
+                        && deployed.isMounted(names.volume(file))
+                        && bound.stream().anyMatch(outer -> outer.contains(file)))
+                .forEach(file -> warnings.add("what tasks wrote to " + file.name() + " stays in volume "
+                        + names.volume(file) + "; to go on using it, keep a bind of that file"));
         return warnings;
     }
 

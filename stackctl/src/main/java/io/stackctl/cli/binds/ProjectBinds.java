@@ -102,7 +102,8 @@ public final class ProjectBinds {
 
     private Result resolve() {
 
-        var resolver = new BindResolver(paths, names, deployed, project, this::users, ignoredUploads);
+        var resolver =
+                new BindResolver(paths, names, deployed, project, this::users, this::hasSeveralOwners, ignoredUploads);
         var bound = paths.of(file, project.root());
         resolved.putAll(resolver.resolve(bound, diagnostics));
         var ownerBySyncedVolume = new TreeMap<Path, String>();
@@ -177,6 +178,22 @@ public final class ProjectBinds {
         return stack.services().stream()
                 .filter(spec -> !Collections.disjoint(declaredMounts(spec), source.mounts()))
                 .toList();
+    }
+
+    /** Root can use any file, and the volume would belong to the first other user that writes it. */
+    private boolean hasSeveralOwners(BindSource source) {
+        var owners = new TreeSet<String>();
+        boolean ownerWrites = false;
+        for (ServiceSpec spec : users(source)) {
+            for (Mount mount : declaredMounts(spec)) {
+                Optional<String> user = ServiceBinds.nonRootUser(spec, mount);
+                if (source.mounts().contains(mount) && user.isPresent()) {
+                    owners.add(user.get());
+                    ownerWrites |= !mount.readOnly();
+                }
+            }
+        }
+        return owners.size() > (ownerWrites ? 1 : 0);
     }
 
     private List<Mount> declaredMounts(ServiceSpec spec) {

@@ -300,11 +300,22 @@ final class ServiceBinds {
     private String owner(MountSpec mount) {
         return declaredMounts.stream()
                 .filter(other -> other.target().equals(mount.target()))
-                .flatMap(other -> other.project().flatMap(Mount.ProjectBind::owner).stream())
-                .map(Located::value)
+                .flatMap(other -> declaredOwner(other).stream())
                 .findFirst()
                 .or(() -> spec.container().command().user())
                 .orElse("");
+    }
+
+    private static Optional<String> declaredOwner(Mount mount) {
+        return mount.project().flatMap(Mount.ProjectBind::owner).map(Located::value);
+    }
+
+    /** The numeric ID of the user to whom the mount's files would belong, unless that is root or unknown. */
+    static Optional<String> nonRootUser(ServiceSpec spec, Mount mount) {
+        return declaredOwner(mount)
+                .or(() -> spec.container().command().user())
+                .map(owner -> numericId(owner.split(":", -1)[0]))
+                .filter(id -> !id.equals(Defaults.FILE_OWNER));
     }
 
     private FileReference reference(BindSource source, String target, String ids, int mode) {

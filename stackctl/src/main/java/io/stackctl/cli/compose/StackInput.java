@@ -12,6 +12,7 @@ import io.stackctl.cli.client.Requests;
 import io.stackctl.cli.client.Requests.ResolveImage;
 import io.stackctl.cli.client.Responses.StoredContent;
 import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.cli.client.state.VolumeState;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.framework.StackNames;
@@ -25,6 +26,7 @@ import io.stackctl.convert.FileContent;
 import io.stackctl.report.ServiceState;
 import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.ConfigSpec;
+import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.RunOnce;
 import io.stackctl.spec.SecretSpec;
 import io.stackctl.spec.StackSpec;
@@ -392,6 +394,10 @@ public final class StackInput {
         for (var volume : client.volumes().list(List.of(), false).volumes()) {
             var labels = new TreeMap<String, String>();
             volume.copies().forEach(copy -> labels.putAll(copy.labels()));
+            if (volume.copies().stream().anyMatch(VolumeState.Copy::isCurrent)) {
+                // The engine keeps the label of a volume that has since been tied to a node.
+                labels.remove(MountSpec.Volume.DISPOSABLE_LABEL);
+            }
             volumes.put(volume.name(), labels);
         }
         try {

@@ -220,8 +220,10 @@ class DeployedBindsTest {
         project.write("conf/other", "x");
         deploy("./conf/settings:/a", "./conf/settings:/b");
 
-        assertThat(resolve("./conf:/conf:ro").stack().orElseThrow().services())
+        var outer = resolve("./conf:/conf:ro");
+        assertThat(outer.stack().orElseThrow().services())
                 .allSatisfy(service -> assertThat(service.container().mounts()).isEmpty());
+        assertThat(outer.listing()).anyMatch(line -> line.contains("what tasks wrote to ./conf/settings stays in"));
 
         Files.delete(file);
         assertThat(resolve("./conf/settings:/a").diagnostics().errors())
@@ -238,6 +240,19 @@ class DeployedBindsTest {
         deploy("./users.json:/data/users.json");
 
         assertThat(perNode()).containsExactly(true);
+    }
+
+    @Test
+    void usersWhoCouldNotShareOneFileKeepTheirUploads() throws IOException {
+        project.write("tls.key", "x");
+        var mount = "{type: bind, source: ./tls.key, target: /key, x-owner: '%d', read_only: %b}";
+
+        assertThat(deploy(mount.formatted(1000, false), mount.formatted(2000, false)))
+                .isEmpty();
+        assertThat(deploy(mount.formatted(0, false), mount.formatted(2000, true)))
+                .isEmpty();
+        assertThat(deploy(mount.formatted(0, false), mount.formatted(2000, false)))
+                .hasSize(2);
     }
 
     private List<Boolean> perNode() {

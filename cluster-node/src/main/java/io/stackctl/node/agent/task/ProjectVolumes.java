@@ -2,6 +2,7 @@ package io.stackctl.node.agent.task;
 
 import io.stackctl.cluster.TaskKey;
 import io.stackctl.node.agent.volume.CopyImport;
+import io.stackctl.node.agent.volume.FileSync;
 import io.stackctl.node.agent.volume.PinnedFile;
 import io.stackctl.node.agent.volume.ProjectSync;
 import io.stackctl.node.agent.volume.VolumeDirectory;
@@ -190,8 +191,34 @@ final class ProjectVolumes {
             var declared = new PinnedFile.Owner(
                     Integer.parseUnsignedInt(reference.uid()), Integer.parseUnsignedInt(reference.gid()));
             PinnedFile.Owner owner = new ProjectAccess(context, task).settleOwner(mount, volume, declared);
-            ProjectSync.apply(volume, content.toArray(), context.contents().layers(), owner);
+            if (mount.labels().containsKey(SourceLabel.FILE_LABEL)) {
+                FileSync.apply(
+                        volume,
+                        content.toArray(),
+                        mountedArchives(context, mount),
+                        context.contents().layers(),
+                        owner);
+            } else {
+                ProjectSync.apply(volume, content.toArray(), context.contents().layers(), owner);
+            }
         });
+    }
+
+    /** The archives with which the running tasks that mount the volume started. */
+    private List<byte[]> mountedArchives(TaskRunnerContext context, MountSpec.Volume mount) {
+        List<TaskAssignment> tasks;
+        synchronized (running) {
+            tasks = List.copyOf(running.values());
+        }
+        return tasks.stream()
+                .flatMap(task -> volumes(task).stream()
+                        .filter(other -> other.name().equals(mount.name()))
+                        .flatMap(other -> archive(task, other).stream()))
+                .map(AssignedFile::content)
+                .distinct()
+                .flatMap(content -> context.contents().find(content).stream())
+                .map(content -> content.toArray())
+                .toList();
     }
 
     /**

@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -64,6 +65,42 @@ class ProjectSyncTest {
             var writer = new VolumeWriter(pinned);
             ProjectSync.apply(writer, archive, StoredArchive.Layers.NONE, pinned.owner());
             return writer.savedPaths();
+        }
+    }
+
+    @Test
+    void aRollbackReturnsTheSingleFileThatARunningTaskStillWrites() throws IOException, InvalidArchive {
+        syncFile("conf=one");
+        try (var mounted = Files.newBufferedWriter(volume.resolve("conf"), StandardOpenOption.APPEND)) {
+            syncFile("conf=two", "conf=one");
+            syncFile("conf=three", "conf=one", "conf=two");
+            assertThat(files(volume)).containsExactly("conf=three");
+
+            syncFile("conf=one", "conf=one");
+            mounted.write(" written");
+        }
+
+        assertThat(files(volume)).containsExactly("conf=one written");
+        assertThat(volume.resolve(SyncJournal.NAME).toFile().list()).containsExactly("current");
+    }
+
+    @Test
+    void aSingleFileThatNoTaskMountsAnyMoreDoesNotReturn() throws IOException, InvalidArchive {
+        syncFile("conf=one");
+        write(volume, "conf=written");
+        syncFile("conf=two", "conf=one");
+
+        syncFile("conf=one", "conf=two");
+
+        assertThat(files(volume)).containsExactlyInAnyOrder("conf=one", ".conf.saved-1=written");
+    }
+
+    /** {@code mounted} are the versions with which the running tasks started. */
+    private void syncFile(String file, String... mounted) throws IOException, InvalidArchive {
+        try (var pinned = PinnedFile.of(volume)) {
+            var archives = Arrays.stream(mounted).map(ProjectSyncTest::archive).toList();
+            FileSync.apply(
+                    new VolumeWriter(pinned), archive(file), archives, StoredArchive.Layers.NONE, pinned.owner());
         }
     }
 
