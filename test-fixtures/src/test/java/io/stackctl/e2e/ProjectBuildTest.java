@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Projects with builds and hooks, on a real engine and with the host's Docker CLI and the pinned buildx. */
 @Tag("clients")
+@Tag("exclusive") // The largest upload needs about 45 s of CPU time, which it does not get beside ComposeParityTest.
 class ProjectBuildTest {
     private static final String QUICK = "stop_grace_period: 2s, deploy: {update_config: {monitor: 1s}}";
 
