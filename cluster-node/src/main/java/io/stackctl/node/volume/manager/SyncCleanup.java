@@ -101,7 +101,7 @@ final class SyncCleanup {
     private boolean discard(NodeId node, String name, AbortCheck abortCheck)
             throws StatusException, InterruptedException {
         Optional<Reservation<SyncReservations.Claim>> reservation =
-                isNeeded(node, name) ? Optional.empty() : reservations.tryReserve(List.of(name));
+                isNeeded(node, name) ? Optional.empty() : reservations.tryReserveDiscard(name, node);
         if (reservation.isEmpty()) {
             return false;
         }

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Lets one operation of the leader at a time work on a volume's synced copies. */
+/** Keeps the leader's operations on a volume's synced copies from interfering with each other. */
 final class SyncReservations {
     /** Its monitor also guards {@link #awaited}. */
     private final ReservationTable<Claim> table = new ReservationTable<>(Claim::overlaps);
@@ -19,22 +19,39 @@ final class SyncReservations {
     /** Moves that are waiting take precedence, because a large volume's standby may be due all the time. */
     private final List<Claim> awaited = new ArrayList<>();
 
-    /** {@code updatedNode} is present only for the update of a standby that a move admits. */
-    record Claim(List<String> volumes, Optional<NodeId> updatedNode) {
+    enum Kind {
+        /** A move or an installation. */
+        EXCLUSIVE,
+        COPY,
+        /** The update of a standby that a move admits. */
+        ADMITTED_UPDATE,
+        DISCARD
+    }
+
+    /** {@code node} has the only synced copies that the operation changes, and is empty for {@link Kind#EXCLUSIVE}. */
+    record Claim(List<String> volumes, Kind kind, Optional<NodeId> node) {
+        private static Claim exclusive(List<String> volumes) {
+            return new Claim(volumes, Kind.EXCLUSIVE, Optional.empty());
+        }
+
         private boolean overlaps(Claim other) {
-            return !Collections.disjoint(volumes, other.volumes);
+            return !Collections.disjoint(volumes, other.volumes)
+                    && !discardsBeside(other)
+                    && !other.discardsBeside(this);
+        }
+
+        /** Otherwise, a standby that is due often would keep a former one from ever being deleted. */
+        private boolean discardsBeside(Claim other) {
+            return kind == Kind.DISCARD && other.kind == Kind.COPY && !node.equals(other.node);
         }
 
         private boolean updatesAnyOf(List<String> names) {
-            return updatedNode.isPresent() && !Collections.disjoint(volumes, names);
+            return kind == Kind.ADMITTED_UPDATE && !Collections.disjoint(volumes, names);
         }
     }
 
     Optional<Reservation<Claim>> tryReserve(List<String> volumes) {
-        synchronized (table) {
-            var claim = new Claim(volumes, Optional.empty());
-            return awaited.stream().anyMatch(claim::overlaps) ? Optional.empty() : table.tryReserve(claim);
-        }
+        return tryUnlessAwaited(Claim.exclusive(volumes));
     }
 
     Optional<Reservation<Claim>> tryReserve(StandbyWork.CopyJob job) {
@@ -42,13 +59,26 @@ final class SyncReservations {
             boolean needsAdmission =
                     job.keep().isPresent() && job.volumes().stream().allMatch(this::isHeld);
             return needsAdmission
-                    ? table.tryReserve(new Claim(job.volumes(), Optional.of(job.to())))
-                    : tryReserve(job.volumes());
+                    ? table.tryReserve(new Claim(job.volumes(), Kind.ADMITTED_UPDATE, Optional.of(job.to())))
+                    : tryUnlessAwaited(new Claim(job.volumes(), Kind.COPY, Optional.of(job.to())));
+        }
+    }
+
+    /** Reserves the node's synced copies of the volume for their deletion. */
+    Optional<Reservation<Claim>> tryReserveDiscard(String volume, NodeId node) {
+        return tryUnlessAwaited(new Claim(List.of(volume), Kind.DISCARD, Optional.of(node)));
+    }
+
+    private Optional<Reservation<Claim>> tryUnlessAwaited(Claim claim) {
+        synchronized (table) {
+            return awaited.stream().anyMatch(claim::overlaps) ? Optional.empty() : table.tryReserve(claim);
         }
     }
 
     private boolean isHeld(String volume) {
-        return !table.holders(claim -> claim.volumes().contains(volume)).isEmpty();
+        return !table.holders(
+                        claim -> claim.kind() != Kind.DISCARD && claim.volumes().contains(volume))
+                .isEmpty();
     }
 
     /** The job must hold its reservation. */
@@ -60,9 +90,9 @@ final class SyncReservations {
     void admitUpdatesDuring(List<String> volumes, NodeId target, AbortCheck abortCheck, StreamingCalls.Work work)
             throws StatusException, InterruptedException {
         Reservation<Claim> move =
-                table.holders(new Claim(volumes, Optional.empty())::equals).getFirst();
-        move.giveWayTo(claim ->
-                claim.updatedNode().filter(node -> !node.equals(target)).isPresent());
+                table.holders(Claim.exclusive(volumes)::equals).getFirst();
+        move.giveWayTo(
+                claim -> claim.kind() == Kind.ADMITTED_UPDATE && !claim.node().equals(Optional.of(target)));
         try {
             work.run();
         } finally {
@@ -79,7 +109,7 @@ final class SyncReservations {
             return reservation.get();
         }
         client.reportStep("Waiting for another copy of " + volumes.getFirst() + " to finish");
-        return await(new Claim(volumes, Optional.empty()), client);
+        return await(Claim.exclusive(volumes), client);
     }
 
     private Reservation<Claim> await(Claim claim, AbortCheck abortCheck) throws StatusException, InterruptedException {

@@ -35,6 +35,29 @@ class SyncReservationsTest {
     }
 
     @Test
+    void aFormerStandbyCanBeDeletedWhileTheCurrentOneIsUpdated() {
+        try (var _ = update("standby").orElseThrow()) {
+            assertThat(discard("standby")).isEmpty();
+            assertThat(discard("former")).isPresent();
+        }
+
+        assertThat(update("former")).isEmpty();
+        assertThat(reservations.tryReserve(VOLUMES)).isEmpty();
+        assertThat(update("standby")).isPresent();
+    }
+
+    @Test
+    void nothingIsDeletedDuringAMove() throws Exception {
+        assertThat(reservations.tryReserve(VOLUMES)).isPresent();
+        reservations.admitUpdatesDuring(
+                VOLUMES, TARGET, () -> {}, () -> assertThat(discard("former")).isEmpty());
+    }
+
+    private Optional<Reservation<SyncReservations.Claim>> discard(String node) {
+        return reservations.tryReserveDiscard("data", new NodeId(node));
+    }
+
+    @Test
     void anAdmittedUpdateKeepsTheVolumesAfterTheMoveIsAbandoned() {
         AbortCheck disconnected = () -> {
             throw ClientProgress.disconnected();
