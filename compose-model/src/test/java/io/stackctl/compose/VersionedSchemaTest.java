@@ -7,9 +7,11 @@ import io.stackctl.yaml.YamlReader;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
+@Tag("slow")
 class VersionedSchemaTest {
     private static final String FILE = """
             version: "3.13"

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -25,6 +26,7 @@ import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /** In {@code --compat} each file of the folder {@code peer} means to us what it means to Docker. */
+@Tag("slow")
 class PeerAnswersTest {
     /** Sent by Docker's tool, refused by its manager in the middle of the deploy, and by us before it. */
     private static final Set<String> REFUSED_BY_A_MANAGER = Set.of(

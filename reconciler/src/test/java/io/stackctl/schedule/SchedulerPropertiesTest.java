@@ -19,10 +19,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares the heap-based scheduler with a brute-force search for the best eligible node for each task. */
+@Tag("slow")
 class SchedulerPropertiesTest {
     private static final int CLUSTERS = 100;
 

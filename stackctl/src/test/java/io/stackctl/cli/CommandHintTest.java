@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +26,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 
 /** Generates command lines from the commands' own options, and parses each hint back to compare its meaning. */
+@Tag("slow")
 class CommandHintTest {
     private static final int LINES = 15;
     private static final List<String> VALUES = List.of("a", "my file", "it's", "$HOME", "-x", "k=v", "a;b", "*", "web");

@@ -10,12 +10,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks the syntax of the commands in messages. The {@code *RemediesTest} classes check that they solve the problem. */
+@Tag("slow")
 class RecommendedCommandsTest {
     private static final List<String> MODULES =
             List.of("reconciler", "schemas/wire", "compose-model", "cluster-node", "stackctl");

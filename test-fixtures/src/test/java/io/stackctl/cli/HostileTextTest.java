@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +21,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /** Text from users and containers, in every free field, cannot control a terminal, a CI runner or a Markdown page. */
+@Tag("slow")
 class HostileTextTest {
     private static final String HOSTILE =
             "evil\u001b[2J\u001b]0;title\u0007\u009b1m\rback\n```\n::error::forged\n ##[error]forged\tend";

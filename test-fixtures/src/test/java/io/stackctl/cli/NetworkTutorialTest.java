@@ -9,10 +9,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests networks shared by several stacks, following the commands in reverse proxy guides. */
+@Tag("slow")
 class NetworkTutorialTest {
     private static final Duration LIMIT = Duration.ofMinutes(2);
 

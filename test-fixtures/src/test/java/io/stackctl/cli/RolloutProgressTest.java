@@ -31,12 +31,14 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Progress has the direction, the order and the totals of what the simulated cluster does. */
 @Timeout(60)
+@Tag("slow")
 class RolloutProgressTest {
     private static final Pattern COUNT = Pattern.compile("\\d+ of \\d+ (updated|rolled back)");
     private static final String ROLL_BACK = "--on-failure=rollback";

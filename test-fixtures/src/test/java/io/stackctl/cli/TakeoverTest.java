@@ -12,12 +12,14 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Deploys one stack from several Git repositories. */
+@Tag("slow")
 class TakeoverTest {
     private static final String SHOP = "https://ci:s3cret@example.com/team/shop.git";
     private static final String BLOG = "https://ci:s3cret@example.com/team/blog.git";

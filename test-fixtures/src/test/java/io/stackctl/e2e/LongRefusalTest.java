@@ -8,10 +8,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests an error with more details than gRPC's default metadata limit allows. */
+@Tag("slow")
 class LongRefusalTest {
     private static final int SERVICES = 150;
 

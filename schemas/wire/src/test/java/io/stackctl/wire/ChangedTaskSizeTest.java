@@ -12,9 +12,11 @@ import io.stackctl.view.NodeStateDelta;
 import io.stackctl.view.ViewGuard;
 import java.time.Instant;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks the size of the update that each node receives when one task changes in a large network. */
+@Tag("slow")
 class ChangedTaskSizeTest {
     private static final int NODES = 500;
     private static final int TASKS = 10_000;

@@ -7,9 +7,11 @@ import io.stackctl.fixtures.SpecBuilder;
 import io.stackctl.simulation.engine.World;
 import java.time.Duration;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks that addresses are released, however often a small network is reused. */
+@Tag("slow")
 class AddressReuseTest {
     private static final int ROUNDS = 200;
 

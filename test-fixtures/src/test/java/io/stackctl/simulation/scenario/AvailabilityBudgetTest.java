@@ -24,12 +24,14 @@ import io.stackctl.spec.ServiceSpec;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A rollout stops no serving task for a version that is known to fail, and does not succeed with one. */
+@Tag("slow")
 class AvailabilityBudgetTest {
     private static final Slot SECOND = new Slot.Replica(2);
 

@@ -27,12 +27,14 @@ import java.util.Optional;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Edits of a compose file that would harm data, and the similar edits that would not. */
+@Tag("slow")
 class DataHazardsTest {
     private static final String VOLUMES = """
             x-db: &db {image: good, volumes: ["data:/data"]}

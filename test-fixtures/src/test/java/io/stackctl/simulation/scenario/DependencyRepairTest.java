@@ -24,12 +24,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A release that changes a failing dependency of a pre-deploy command updates that dependency first. */
+@Tag("slow")
 class DependencyRepairTest {
     private static final String OLD_WEB = "web good:10 depends_on=db";
     private static final String NEW_WEB = "web good:11 depends_on=db pre-deploy=good";

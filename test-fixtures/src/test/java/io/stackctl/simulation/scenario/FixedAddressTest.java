@@ -11,10 +11,12 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A fixed address goes to its service's task and to nothing else, in whatever order addresses are allocated. */
+@Tag("slow")
 class FixedAddressTest {
     private static final Ipv4Address FIRST = Ipv4Address.parse("172.30.5.2").orElseThrow();
     private static final Ipv4Address SECOND = FIRST.plus(1);

@@ -20,12 +20,14 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Getting out of a bad release, in simulated time. */
+@Tag("slow")
 class IncidentTest {
     private static final OperatorCommand ROLLBACK = new OperatorCommand.Rollback("a", 0);
 

@@ -36,9 +36,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks which notifications a webhook gets while the simulated cluster fails and recovers. */
+@Tag("slow")
 class ProblemsTest {
     private final OperatorScenario scenario = OperatorScenario.ofNodes(2);
     private final World world = scenario.world;

@@ -21,12 +21,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks which notifications a webhook gets while a manager's host reboots. */
+@Tag("slow")
 class RebootAlertsTest {
     private static final String DATABASE = "db good:1 replicas=1 volume=data";
     private static final String STANDBY = " standby=interval=60s;failover=auto";

@@ -23,12 +23,14 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Orderly reboots, absent daemons and power cuts on three managers, in simulated time. */
+@Tag("slow")
 class RebootTest {
     private static final String DATA = "a_data";
     private static final String DATABASE = "db good:1 replicas=1 volume=data standby=interval=60s;failover=auto";

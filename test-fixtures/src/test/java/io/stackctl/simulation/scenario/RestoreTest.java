@@ -44,9 +44,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What restores put where, on three nodes. The ledger checks that each replica finds its own data afterward. */
+@Tag("slow")
 class RestoreTest {
     private static final String DATABASE = "db good:1 replicas=1 volume=data volume=logs";
 

@@ -19,11 +19,13 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Services that share a volume get one copy of it wherever their constraints allow, on three nodes. */
+@Tag("slow")
 class SharedVolumePlacementTest {
     private static final String WRITER = "app good:1 replicas=3 volume=data";
     private static final String READER = "web good:2 replicas=1 volume=data read-only";

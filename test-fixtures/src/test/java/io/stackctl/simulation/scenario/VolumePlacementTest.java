@@ -32,11 +32,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Where tasks with node-local volumes run, on three nodes. {@link DataStays} checks every placement as well. */
+@Tag("slow")
 class VolumePlacementTest {
     private final ReleaseSteps steps = new ReleaseSteps(OperatorScenario.ofNodes(3));
 

@@ -24,9 +24,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks that the work of a plan grows linearly with the size of the stack. */
+@Tag("slow")
 final class PlanCostTest {
     private static final int SMALL = 100;
 

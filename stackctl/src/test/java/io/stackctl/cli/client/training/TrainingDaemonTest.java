@@ -10,8 +10,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 final class TrainingDaemonTest {
     /** A command that fails early would leave its classes out of the cache, and nothing else would show it. */
     @Test
