@@ -37,6 +37,8 @@ class ClusterBoundFilesTest {
     void found() {
         cluster = LabCluster.found(1, 1);
         manager = cluster.member(1);
+        // Otherwise a slow reboot would move the worker's replica to the manager.
+        manager.good("swarm", "update", "--dispatcher-heartbeat", "1m");
     }
 
     @AfterAll
