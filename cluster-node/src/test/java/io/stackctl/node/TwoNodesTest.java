@@ -21,6 +21,7 @@ import io.stackctl.cluster.Trust;
 import io.stackctl.cluster.Vxlan;
 import io.stackctl.fixtures.Await;
 import io.stackctl.fixtures.node.MemoryStore;
+import io.stackctl.fixtures.node.OtherLeader;
 import io.stackctl.node.agent.AgentFixture;
 import io.stackctl.node.agent.link.GrpcManagerLink;
 import io.stackctl.node.control.leader.Peers;
@@ -180,8 +181,7 @@ class TwoNodesTest {
                 false);
         var container = new AttachedContainer(
                 network.id(), Ipv4Address.parse("10.20.0.9").orElseThrow(), List.of());
-        synchronized (store) {
-            store.follow();
+        new OtherLeader(store, manager).lead(() -> {
             var state = store.state();
             var description = node(MANAGER)
                     .description()
@@ -197,8 +197,7 @@ class TwoNodesTest {
                             new Change.PutNetwork(network),
                             new Change.PutNode(node(MANAGER).with(description, state.at()))),
                     List.of()));
-            store.lead();
-        }
+        });
     }
 
     private static NetworkSpec networkSpec(String name, Map<String, String> labels) {

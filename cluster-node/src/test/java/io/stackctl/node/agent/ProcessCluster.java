@@ -20,11 +20,11 @@ import io.stackctl.cluster.Grant;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeCondition;
 import io.stackctl.cluster.RequestId;
-import io.stackctl.cluster.Transaction;
 import io.stackctl.cluster.Trust;
 import io.stackctl.fixtures.Await;
 import io.stackctl.fixtures.node.FakeRuntime;
 import io.stackctl.fixtures.node.MemoryStore;
+import io.stackctl.fixtures.node.OtherLeader;
 import io.stackctl.node.agent.link.GrpcManagerLink;
 import io.stackctl.node.control.ContainedBugs;
 import io.stackctl.node.control.leader.Peers;
@@ -169,12 +169,11 @@ public final class ProcessCluster implements AutoCloseable {
 
     /** Simulates another manager being the leader for a moment. */
     public void loseLead() {
-        store.follow();
-        store.lead();
+        new OtherLeader(store, manager).lead(() -> {});
     }
 
     public void skipTime(Duration time) {
-        store.skipTime(time);
+        new OtherLeader(store, manager).skipTime(time);
     }
 
     public ManagerMetricsSnapshot metrics() {
@@ -183,12 +182,7 @@ public final class ProcessCluster implements AutoCloseable {
 
     /** Simulates another manager committing the changes as the leader. */
     public void commitElsewhere(Change... changes) {
-        synchronized (store) {
-            store.follow();
-            store.applyFromElsewhere(
-                    new Transaction(state().revision(), state().at(), "test", List.of(), List.of(changes), List.of()));
-            store.lead();
-        }
+        new OtherLeader(store, manager).commit(changes);
     }
 
     /** A new channel to the manager; the caller closes it. */

@@ -13,6 +13,7 @@ import io.stackctl.cluster.RequestId;
 import io.stackctl.cluster.Trust;
 import io.stackctl.fixtures.Await;
 import io.stackctl.fixtures.node.MemoryStore;
+import io.stackctl.fixtures.node.OtherLeader;
 import io.stackctl.node.control.leader.Peers;
 import io.stackctl.node.control.registry.ImageDigests;
 import io.stackctl.node.control.request.InitializeCluster;
@@ -117,7 +118,7 @@ final class TwoStacks implements AutoCloseable {
     }
 
     void skipTime(Duration time) {
-        store.skipTime(time);
+        new OtherLeader(store, manager).skipTime(time);
     }
 
     ClientId client() {
