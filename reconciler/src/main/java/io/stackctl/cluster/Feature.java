@@ -23,7 +23,9 @@ public enum Feature {
     /** A stack records how many revisions it keeps. */
     HISTORY_LIMIT(14),
     /** A spec records that its file left the order or the failure action to the cluster. */
-    UNSET_ROLLOUT_SETTINGS(14);
+    UNSET_ROLLOUT_SETTINGS(14),
+    /** A task runs where its predecessor has written a project's file, of which each node has a copy. */
+    FILES_PER_NODE(14);
 
     /** The format of 1.5.0, the oldest release whose daemons and CLIs work with this one. Data of every earlier format still opens. */
     public static final int MINIMUM_FORMAT = 13;

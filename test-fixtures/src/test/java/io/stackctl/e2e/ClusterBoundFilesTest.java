@@ -72,6 +72,22 @@ class ClusterBoundFilesTest {
         assertThat(filesOfReplicas()).containsExactly("one ac", "one b");
 
         var worker = cluster.member(2);
+        worker.restartDaemon();
+        Await.until(
+                "the worker is connected",
+                LabCluster.LIMIT,
+                () -> Stream.of("site_web.1", "site_web.2")
+                        .allMatch(
+                                task -> manager.run("exec", task, "--", "true").code() == 0));
+        manager.good("restart", "site");
+        assertThat(filesOfReplicas()).as("after a daemon restart").containsExactly("one ac", "one b");
+
+        var canary = manager.write("site.yml", COMMON + replicas(mount, 3)).toString();
+        manager.good("deploy", "--project", "--canary", "1", "-c", canary, "site");
+        assertThat(filesOfReplicas()).as("during a canary").containsExactly("one ac", "one b");
+        manager.good("abort", "site");
+        assertThat(filesOfReplicas()).as("after the abort").containsExactly("one ac", "one b");
+
         var before = cluster.runningByHost(manager, "site").get(worker.name());
         worker.host().powerOff();
         worker.powerOn();
@@ -86,8 +102,10 @@ class ClusterBoundFilesTest {
         assertThat(filesOfReplicas()).containsExactly("", "");
 
         manager.good("node", "update", "--availability", "drain", worker.name());
-        cluster.awaitRunning(manager, "site", 2);
-        assertThat(nodes("site")).containsOnly(manager.name());
+        Await.until(
+                "both replicas run on the manager",
+                LabCluster.LIMIT,
+                () -> nodes("site").equals(List.of(manager.name(), manager.name())));
         manager.good("node", "update", "--availability", "active", worker.name());
 
         shell("site_web.1", "printf chosen >> /etc/app.conf");
@@ -100,6 +118,12 @@ class ClusterBoundFilesTest {
                 .orElseThrow();
         manager.good("volume", "move", "--use-existing", volume, manager.name());
         deployed("site", synced);
+        assertThat(filesOfReplicas()).containsExactly("chosen", "chosen");
+
+        // The engine's volume still has the labels of a copy on each node.
+        manager.good("rm", "--yes", "site");
+        assertThat(deployed("site", replicas(mount, 2).replace("start-first", "stop-first")))
+                .doesNotContain("each node has its own copy");
         assertThat(filesOfReplicas()).containsExactly("chosen", "chosen");
 
         manager.good("rm", "--volumes", "--yes", "site");

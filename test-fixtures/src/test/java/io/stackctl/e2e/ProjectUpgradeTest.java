@@ -22,12 +22,13 @@ class ProjectUpgradeTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final String IMAGE = "test/with-volume:1";
     private static final String ROWS = "echo $(cat /store/rows /image/rows)";
+    private static final String EDITED_FILE = "echo $(cat /etc/editor.ini)";
 
     @TempDir
     private Path root;
 
     @Test
-    void anonymousVolumesAndWritesToABoundDirectorySurviveTheUpgrade() throws Exception {
+    void anonymousVolumesAndWritesToBoundPathsSurviveTheUpgrade() throws Exception {
         var previous = FormerBuild.of(FormerBuild.PREVIOUS);
         try (var engine = TestEngine.start(EngineOptions.withLiveRestore());
                 var node = Installation.ofBuild(previous, root, engine.host(), true)) {
@@ -39,6 +40,7 @@ class ProjectUpgradeTest {
                 exec(node, service, "echo a > /store/rows; echo b > /image/rows");
             }
             exec(node, "app", "echo c > /etc/app/attachment");
+            exec(node, "editor", "echo d >> /etc/editor.ini");
             // The new CLI changes nothing.
             assertThat(good(node.query("deploy", "--project", "-c", project(1), "demo")))
                     .doesNotContain("Updating");
@@ -65,17 +67,24 @@ class ProjectUpgradeTest {
                 assertThat(exec(node, "crashing", ROWS)).isEqualTo("a b");
                 assertThat(exec(node, "app", "echo $(cat /etc/app/attachment /etc/app/app.conf)"))
                         .isEqualTo("c " + release);
+                assertThat(exec(node, "editor", EDITED_FILE)).isEqualTo("sent d");
             }
 
             good(node.query("rollback", "--to", "1", "demo"));
             assertThat(exec(node, "app", "cat /etc/app/attachment")).isEqualTo("c");
             assertThat(exec(node, "db", ROWS)).isEqualTo("a b");
+
+            // The first revision has the file as an upload, so its writes wait in the volume.
+            assertThat(exec(node, "editor", EDITED_FILE)).isEqualTo("sent");
+            good(node.query("deploy", "--project", "-c", project(3), "demo"));
+            assertThat(exec(node, "editor", EDITED_FILE)).isEqualTo("sent d");
         }
     }
 
     private String project(int release) throws IOException {
         var settings = Files.createDirectories(root.resolve("project/settings"));
         Files.writeString(settings.resolve("app.conf"), release + "\n");
+        Files.writeString(settings.resolveSibling("editor.ini"), "sent\n");
         return Files.writeString(settings.resolveSibling("compose.yaml"), """
                         x-service: &service
                           image: %s
@@ -92,6 +101,7 @@ class ProjectUpgradeTest {
                           db: *service
                           crashing: *service
                           app: {<<: *service, image: %s, volumes: ["./settings:/etc/app"]}
+                          editor: {<<: *service, image: %3$s, volumes: ["./editor.ini:/etc/editor.ini"]}
                         """.formatted(IMAGE, release, TestImages.BOX))
                 .toString();
     }

@@ -198,7 +198,9 @@ final class BindResolver {
         if (SingleFiles.losesJournal(source, users.apply(source))) {
             throw BindProblem.databaseFile(source.name());
         }
-        boolean staysUpload = file.isPresent() && isPerNode(source) && hasSeveralOwners.test(source);
+        boolean staysUpload = file.isPresent()
+                && isPerNode(source)
+                && (!deployed.allowsFilesPerNode() || hasSeveralOwners.test(source));
         return file.isPresent() && !staysUpload
                 ? classifier.fileVolume(source, file.get())
                 : classifier.classify(source);

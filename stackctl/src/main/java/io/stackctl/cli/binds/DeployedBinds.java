@@ -26,12 +26,14 @@ import java.util.stream.Stream;
  * @param volumes the labels of each volume in the cluster, by name; a volume's labels are empty if its node is down
  * @param services the stack's current services
  * @param configs the stack's current configs
+ * @param allowsFilesPerNode false if a manager would separate a task from its node's copy of a file
  */
 public record DeployedBinds(
         Map<String, Map<String, String>> volumes,
         List<ServiceSpec> services,
         List<ConfigSpec> configs,
-        Archives archives) {
+        Archives archives,
+        boolean allowsFilesPerNode) {
     /** Reads the content of a deployed archive from the cluster. */
     public interface Archives {
         Optional<Bytes> read(String config, ContentVersion version) throws ClusterException, InterruptedException;
@@ -40,7 +42,12 @@ public record DeployedBinds(
     public static final DeployedBinds NONE = new DeployedBinds(Map.of(), List.of());
 
     public DeployedBinds(Map<String, Map<String, String>> volumes, List<ServiceSpec> services) {
-        this(volumes, services, List.of(), (_, _) -> Optional.empty());
+        this(volumes, services, true);
+    }
+
+    public DeployedBinds(
+            Map<String, Map<String, String>> volumes, List<ServiceSpec> services, boolean allowsFilesPerNode) {
+        this(volumes, services, List.of(), (_, _) -> Optional.empty(), allowsFilesPerNode);
     }
 
     Optional<ConfigSpec> config(String name) {

@@ -382,14 +382,15 @@ public final class StackInput {
             throws CommandException, ClusterException, InterruptedException {
         var client = connection.client();
         int format = lowestManagerFormat(client);
-        return new Target(format, fetchDeployedBinds(client, stack, file));
+        return new Target(format, fetchDeployedBinds(client, stack, file, Feature.FILES_PER_NODE.existsIn(format)));
     }
 
-    private static DeployedBinds fetchDeployedBinds(ClusterClient client, String stack, ComposeFile file)
+    private static DeployedBinds fetchDeployedBinds(
+            ClusterClient client, String stack, ComposeFile file, boolean allowsFilesPerNode)
             throws ClusterException, InterruptedException {
         var volumes = new TreeMap<String, Map<String, String>>();
         if (!ProjectBinds.hasBinds(file)) {
-            return new DeployedBinds(volumes, List.of());
+            return DeployedBinds.NONE;
         }
         for (var volume : client.volumes().list(List.of(), false).volumes()) {
             var labels = new TreeMap<String, String>();
@@ -407,12 +408,13 @@ public final class StackInput {
                     current.services(),
                     current.configs(),
                     (name, version) ->
-                            DeployedConfigs.find(client, name, version.value()).map(StoredContent::content));
+                            DeployedConfigs.find(client, name, version.value()).map(StoredContent::content),
+                    allowsFilesPerNode);
         } catch (ClusterException failure) {
             if (failure.reason() != ClusterException.Reason.NOT_FOUND) {
                 throw failure;
             }
-            return new DeployedBinds(volumes, List.of());
+            return new DeployedBinds(volumes, List.of(), allowsFilesPerNode);
         }
     }
 

@@ -34,6 +34,7 @@ class DeployedBindsTest {
     private TestProject project;
     private final Map<String, Map<String, String>> volumes = new TreeMap<>();
     private List<ServiceSpec> services = List.of();
+    private boolean allowsFilesPerNode = true;
     private ProjectBinds.Result last;
 
     @BeforeEach
@@ -43,7 +44,7 @@ class DeployedBindsTest {
     }
 
     private ProjectBinds.Result resolve(String... mounts) {
-        return project.resolve(new DeployedBinds(volumes, services), mounts);
+        return project.resolve(new DeployedBinds(volumes, services, allowsFilesPerNode), mounts);
     }
 
     /** Returns the volume mounts as {@code SERVICE:TARGET=VOLUME[/SUBPATH]}. Repeating the deploy must change nothing. */
@@ -137,7 +138,8 @@ class DeployedBindsTest {
                 Map.of(),
                 stack.services(),
                 stack.configs(),
-                (name, _) -> Optional.ofNullable(first.archives().get(name)));
+                (name, _) -> Optional.ofNullable(first.archives().get(name)),
+                true);
         assertThat(first.largeUploads()).hasSize(1);
 
         Files.delete(model);
@@ -253,6 +255,19 @@ class DeployedBindsTest {
                 .isEmpty();
         assertThat(deploy(mount.formatted(0, false), mount.formatted(2000, false)))
                 .hasSize(2);
+    }
+
+    @Test
+    void aFileStaysAnUploadUntilTheManagersCanKeepTasksWithTheirCopies() throws IOException {
+        project.write("settings", "x");
+
+        allowsFilesPerNode = false;
+        assertThat(deploy("./settings:/a", "./settings:/b")).isEmpty();
+        assertThat(deploy("./settings:/a")).as("one task of an upload").isEmpty();
+
+        allowsFilesPerNode = true;
+        assertThat(deploy("./settings:/a")).hasSize(1);
+        assertThat(perNode()).containsExactly(true);
     }
 
     private List<Boolean> perNode() {
