@@ -8,6 +8,8 @@ await() { until "$@" >/dev/null 2>&1; do sleep 0.1; done; }
 ip netns add node1
 ip netns add node2
 ip link add eth0 netns node1 type veth peer name eth0 netns node2
+# The second node advertises a secondary address, from which the kernel does not send by default.
+ip -n node2 address add 172.31.0.102/24 dev eth0
 for node in 1 2; do
   ip -n node$node link set lo up
   ip -n node$node address add 172.31.0.$node/24 dev eth0
