@@ -65,12 +65,12 @@ class SimulationTest {
         });
     }
 
-    /** {@code usual} is the number of seeds, unless {@code simulation.seeds} sets it or {@code simulation.limit} is lower. */
+    /** {@code usual} is the number of seeds if no system property overrides it. */
     static LongStream seeds(long usual) {
         var one = Optional.ofNullable(Long.getLong("simulation.seed"));
         long first = Long.getLong("simulation.first", 0);
-        long count = Long.getLong("simulation.seeds", Math.min(usual, Long.getLong("simulation.limit", usual)));
-        return one.map(LongStream::of).orElseGet(() -> LongStream.range(first, first + count));
+        return one.map(LongStream::of)
+                .orElseGet(() -> LongStream.range(first, first + Long.getLong("simulation.seeds", usual)));
     }
 
     private static void report(ConcurrentSkipListMap<Long, Throwable> failures) {
