@@ -2,6 +2,9 @@ package io.stackctl.cluster;
 
 /** The features that need a newer manager, agent or client, each with the log format that added it. A feature is deleted, with its checks, once {@link #MINIMUM_FORMAT} has it. */
 public enum Feature {
+    /** Nodes report which mounts their tasks have not written, and the cluster remembers where replicas have files. */
+    OBSERVED_STORAGE(15),
+
     /** New networks are encrypted if a node has a public address, unless their option says {@code false}. */
     DEFAULT_ENCRYPTION(14),
     /** Nodes report where a plain stack's task has data, and its replacement stays with that data. */

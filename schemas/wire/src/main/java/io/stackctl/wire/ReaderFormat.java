@@ -12,7 +12,7 @@ import java.util.Optional;
  */
 public final class ReaderFormat {
     /** The newest format that this build knows, in the CLI and in the daemon. */
-    public static final int NEWEST = 14;
+    public static final int NEWEST = 15;
 
     private static final Metadata.Key<String> KEY =
             Metadata.Key.of("stackctl-reads-format", Metadata.ASCII_STRING_MARSHALLER);
