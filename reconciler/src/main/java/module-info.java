@@ -17,6 +17,7 @@ module io.stackctl.reconciler {
     exports io.stackctl.event;
     exports io.stackctl.identity;
     exports io.stackctl.inspect;
+    exports io.stackctl.mount;
     exports io.stackctl.option;
     exports io.stackctl.outage;
     exports io.stackctl.plan;

@@ -2,6 +2,9 @@ package io.stackctl.backup;
 
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
+import io.stackctl.mount.HostData;
+import io.stackctl.mount.Mount;
+import io.stackctl.mount.Mounts;
 import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.DataDirectory;
 import io.stackctl.spec.FileReference;
@@ -11,7 +14,6 @@ import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.archive.ArchiveConfigs;
 import io.stackctl.spec.backup.BackupSettings;
 import io.stackctl.spec.backup.PolicyLabel;
-import io.stackctl.spec.project.Colocation;
 import io.stackctl.volume.VolumeMount;
 import io.stackctl.volume.VolumeNames;
 import java.util.ArrayList;
@@ -36,7 +38,6 @@ record DataMount(
         boolean writes,
         boolean owns,
         Optional<PolicyLabel> label) {
-    private static final List<String> RUNTIME_DIRECTORIES = List.of("/dev", "/run", "/var/run");
 
     enum Storage {
         /** A named volume that is local according to the spec. An engine may still report it as shared storage. */
@@ -84,7 +85,7 @@ record DataMount(
         BackupSettings settings = BackupSettings.of(spec);
         List<DataMount> found = new ArrayList<>();
         for (MountSpec mount : mounts) {
-            if (mount instanceof MountSpec.Bind bind && mayHoldData(bind)) {
+            if (mount instanceof MountSpec.Bind bind && mayHoldData(spec, bind)) {
                 found.add(ofBind(spec, bind, settings.labelOf(bind)));
             } else if (mount instanceof MountSpec.Volume volume && volume.name().isPresent()) {
                 found.addAll(ofVolume(spec, volume, names.apply(volume), settings.labelOf(volume)));
@@ -130,10 +131,9 @@ record DataMount(
         return hasStableName ? Storage.VOLUME : Storage.VARIABLE_NAME;
     }
 
-    private static boolean mayHoldData(MountSpec.Bind bind) {
-        return Colocation.hostPath(bind).isPresent()
-                && !bind.source().endsWith(".sock")
-                && RUNTIME_DIRECTORIES.stream().noneMatch(directory -> contains(directory, bind.source()));
+    private static boolean mayHoldData(ServiceSpec spec, MountSpec.Bind bind) {
+        Mount mount = Mounts.of(spec, bind);
+        return bind.source().startsWith("/") && (mount.isStorage() || HostData.isDataDirectory(spec, mount));
     }
 
     private static DataMount ofBind(ServiceSpec spec, MountSpec.Bind bind, Optional<PolicyLabel> label) {

@@ -75,6 +75,10 @@ public sealed interface Change {
 
     record RemoveVolume(String name) implements Change {}
 
+    record PutReplicaFiles(ReplicaFiles files) implements Change {}
+
+    record RemoveReplicaFiles(String key) implements Change {}
+
     record PutFormerVirtualIps(FormerVirtualIps former) implements Change {}
 
     record RemoveFormerVirtualIps(ServiceId service) implements Change {}

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
  * @param backupRepositories the backup repositories, by name
  * @param backupStatuses the schedules and last results of backups, by {@link BackupStatus#key}
  * @param acceptedCommands the latest deploys and removals, by {@link AcceptedCommand#key}
+ * @param replicaFiles where replicas have written files that no volume record accounts for, by {@link ReplicaFiles#key}
  */
 public record ClusterState(
         Revision revision,
@@ -43,7 +44,8 @@ public record ClusterState(
         Table<String, BackupRepository> backupRepositories,
         Table<String, BackupStatus> backupStatuses,
         Table<ServiceId, FormerVirtualIps> formerVirtualIps,
-        Table<String, AcceptedCommand> acceptedCommands) {
+        Table<String, AcceptedCommand> acceptedCommands,
+        Table<String, ReplicaFiles> replicaFiles) {
 
     public ClusterState {
         networks = networks.indexed(NetworkIndex.NETWORKS);
@@ -66,6 +68,7 @@ public record ClusterState(
             Table.empty(),
             RequestResults.NONE,
             Optional.empty(),
+            Table.empty(),
             Table.empty(),
             Table.empty(),
             Table.empty(),
@@ -156,6 +159,10 @@ public record ClusterState(
                 copy.volumes(volumes.with(volume.name(), volume)).build();
             case Change.RemoveVolume(var name) ->
                 copy.volumes(volumes.without(name)).build();
+            case Change.PutReplicaFiles(var files) ->
+                copy.replicaFiles(replicaFiles.with(files.key(), files)).build();
+            case Change.RemoveReplicaFiles(var key) ->
+                copy.replicaFiles(replicaFiles.without(key)).build();
             case Change.PutImage(var image) ->
                 copy.images(images.with(image.key(), image)).build();
             case Change.RemoveImage(var key) -> copy.images(images.without(key)).build();
@@ -200,6 +207,7 @@ public record ClusterState(
                         tasks.values().map(Change.PutTask::new),
                         quarantines.values().map(Change.PutQuarantine::new),
                         volumes.values().map(Change.PutVolume::new),
+                        replicaFiles.values().map(Change.PutReplicaFiles::new),
                         images.values().map(Change.PutImage::new),
                         webhooks.values().map(Change.PutWebhook::new),
                         backupRepositories.values().map(Change.PutBackupRepository::new),

@@ -7,8 +7,7 @@ public enum Feature {
 
     /** New networks are encrypted if a node has a public address, unless their option says {@code false}. */
     DEFAULT_ENCRYPTION(14),
-    /** Nodes report where a plain stack's task has data, and its replacement stays with that data. */
-    WRITTEN_STORAGE(14),
+
     /** A deploy leaves the services stopped that a user has stopped, and stops the schedules that left its files. */
     STOP_CAUSES(14),
     /** The manager refuses a change with a hazard that was not accepted. */

@@ -29,7 +29,8 @@ import java.util.stream.Stream;
  * @param typedWarnings problems that do not stop the task, such as a limit that the engine does not enforce;
  *     at most {@link Limits#STATUS_WARNINGS}, each a sentence
  * @param anonymousVolumes the engine's names for the container's anonymous volumes, including those of the image, by path
- * @param writtenStorage by path, the anonymous volume or the host directory in which the node has found the task's data
+ * @param writtenStorage by path, the volume or the host path in which the node has found the task's data
+ * @param unwritten by path, the writable mounts that the node has seen unwritten
  * @param ports where the task was last seen to listen
  * @param held whether the agent has reported the task as running, and the leader keeps it starting because it lacks a
  *     port; only {@code rollout.PortReadiness} sets this
@@ -48,6 +49,7 @@ public record Status(
         List<TaskWarning> typedWarnings,
         SortedMap<String, String> anonymousVolumes,
         SortedMap<String, String> writtenStorage,
+        SortedMap<String, Unwritten> unwritten,
         ListeningPorts ports,
         HealthResults health,
         boolean held,
@@ -64,6 +66,7 @@ public record Status(
 
     private static final int HOST_PORT_LENGTH = 10;
     private static final SortedMap<String, String> NO_VOLUMES = Immutable.emptyMap();
+    private static final SortedMap<String, Unwritten> NO_OBSERVATIONS = Immutable.emptyMap();
 
     /** A host port that is mapped to the task. */
     public record HostPort(int target, int published, io.stackctl.spec.PortSpec.Protocol protocol) {}
@@ -77,6 +80,7 @@ public record Status(
         anonymousVolumes =
                 anonymousVolumes.isEmpty() ? NO_VOLUMES : Immutable.sorted((Map<String, String>) anonymousVolumes);
         writtenStorage = writtenStorage.isEmpty() ? NO_VOLUMES : Immutable.sorted((Map<String, String>) writtenStorage);
+        unwritten = unwritten.isEmpty() ? NO_OBSERVATIONS : Immutable.sorted((Map<String, Unwritten>) unwritten);
     }
 
     /** Creates a status without written storage, ports or health results. */
@@ -105,6 +109,7 @@ public record Status(
                 typedWarnings,
                 anonymousVolumes,
                 NO_VOLUMES,
+                NO_OBSERVATIONS,
                 ListeningPorts.UNKNOWN,
                 HealthResults.NONE,
                 false,
@@ -179,6 +184,7 @@ public record Status(
                 + health.failedCheck().map(String::length).orElse(0)
                 + hostPorts.size() * HOST_PORT_LENGTH
                 + warnings().stream().mapToInt(String::length).sum()
+                + unwritten.keySet().stream().mapToInt(String::length).sum()
                 + Stream.concat(anonymousVolumes.entrySet().stream(), writtenStorage.entrySet().stream())
                         .mapToInt(volume ->
                                 volume.getKey().length() + volume.getValue().length())
@@ -204,6 +210,7 @@ public record Status(
                 report.typedWarnings,
                 report.anonymousVolumes.isEmpty() ? anonymousVolumes : report.anonymousVolumes,
                 report.writtenStorage.isEmpty() ? writtenStorage : report.writtenStorage,
+                report.unwritten,
                 report.ports.isKnown() || !portsSinceReady().isKnown() ? report.ports : ports,
                 HealthResults.of(report.health.failedCheck(), report.health.passed() || health.passed()),
                 report.held || held,
@@ -211,7 +218,7 @@ public record Status(
     }
 
     /**
-     * Whether both differ at most in their time, their ports, health and hold, and the types of their texts. An agent that
+     * Whether both differ at most in their time, their ports, health, hold and unwritten mounts, and the types of their texts. An agent that
      * was upgraded from 1.5.0 has saved only the texts, so it may repeat a report with other types.
      */
     boolean showsSameAs(Status other) {
@@ -226,6 +233,7 @@ public record Status(
                         .ports(other.ports)
                         .health(other.health)
                         .held(other.held)
+                        .unwritten(other.unwritten)
                         .build()
                         .equals(other);
     }
@@ -284,6 +292,12 @@ public record Status(
         return storage.equals(writtenStorage)
                 ? this
                 : StatusCopy.of(this).writtenStorage(storage).build();
+    }
+
+    public Status withUnwritten(SortedMap<String, Unwritten> mounts) {
+        return mounts.equals(unwritten)
+                ? this
+                : StatusCopy.of(this).unwritten(mounts).build();
     }
 
     public Status withAnonymousVolumes(SortedMap<String, String> volumes) {

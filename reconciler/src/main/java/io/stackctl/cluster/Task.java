@@ -127,6 +127,13 @@ public record Task(
         };
     }
 
+    /** Whether the task's container is known to have started. */
+    public boolean hasRun() {
+        return status.runningSince().isPresent()
+                || status.exitCode().isPresent()
+                || !status.writtenStorage().isEmpty();
+    }
+
     /** Whether the task has not ended yet. */
     public boolean alive() {
         return !status.phase().terminal();
@@ -239,8 +246,9 @@ public record Task(
         if (progressed) {
             return Optional.of(reporting(reported));
         }
-        boolean observedMore =
-                !reported.health().equals(status.health()) || !reported.ports().equals(status.ports());
+        boolean observedMore = !reported.health().equals(status.health())
+                || !reported.ports().equals(status.ports())
+                || !reported.unwritten().equals(status.unwritten());
         return observedMore ? Optional.of(reporting(atSameTime)) : Optional.empty();
     }
 

@@ -126,6 +126,8 @@ public final class ClusterEvents {
                     Change.RemoveBackupRepository _,
                     Change.PutBackupStatus _,
                     Change.RemoveBackupStatus _,
+                    Change.PutReplicaFiles _,
+                    Change.RemoveReplicaFiles _,
                     Change.PutAcceptedCommand _,
                     Change.RemoveAcceptedCommand _,
                     Change.PutFormerVirtualIps _,

@@ -10,6 +10,7 @@ import java.util.Optional;
  * @param service the name without the stack's prefix
  * @param addresses the affected ports, or the affected names on {@code network}; empty if the whole service is affected
  * @param successor the service that takes over
+ * @param storage describes the mounts that only one task may have at a time, if they are the cause
  */
 public record Outage(
         String service,
@@ -17,7 +18,8 @@ public record Outage(
         List<String> addresses,
         Optional<String> network,
         Optional<String> successor,
-        Optional<Remedy> remedy) {
+        Optional<Remedy> remedy,
+        Optional<String> storage) {
     private static final int MAX_ADDRESSES_IN_MESSAGE = 5;
 
     /** What happens to the service. */
@@ -46,6 +48,7 @@ public record Outage(
     public enum Remedy {
         START_FIRST("order: start-first"),
         LOWER_PARALLELISM("parallelism: 1"),
+        CONCURRENT("if two versions can use those files at once, unlike a database's, x-concurrent: true"),
         KEEP_NAME("keeping the name and adding a network alias"),
         KEEP_ADDRESS("keeping the old address until its clients have moved"),
         LISTEN_ON_BOTH("listening on both ports for one release"),
@@ -69,19 +72,24 @@ public record Outage(
     }
 
     static Outage of(String service, Kind kind, List<String> ports) {
-        return new Outage(service, kind, ports, Optional.empty(), Optional.empty(), Optional.empty());
+        return new Outage(service, kind, ports, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     Outage avoidedBy(Remedy other) {
-        return new Outage(service, kind, addresses, network, successor, Optional.of(other));
+        return avoidedBy(other, Optional.empty());
+    }
+
+    Outage avoidedBy(Remedy other, Optional<String> cause) {
+        return new Outage(service, kind, addresses, network, successor, Optional.of(other), cause);
     }
 
     Outage withoutRemedy() {
-        return new Outage(service, kind, addresses, network, successor, Optional.empty());
+        return new Outage(service, kind, addresses, network, successor, Optional.empty(), Optional.empty());
     }
 
     public String message() {
         return fact()
+                + storage.map(cause -> ", because it writes " + cause).orElse("")
                 + remedy.map(known -> "; " + known.advice + " avoids that").orElse("");
     }
 

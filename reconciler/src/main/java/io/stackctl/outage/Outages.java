@@ -4,14 +4,14 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
+import io.stackctl.mount.Mount;
+import io.stackctl.mount.Mounts;
 import io.stackctl.outage.Outage.Kind;
 import io.stackctl.outage.Outage.Remedy;
 import io.stackctl.plan.StackPlan;
 import io.stackctl.rehearsal.Forecast.Extent;
 import io.stackctl.spec.Mode;
-import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.ServiceSpec;
-import io.stackctl.spec.archive.ArchiveConfigs;
 import io.stackctl.spec.project.ProjectLifecycle;
 import io.stackctl.storage.WrittenStorage;
 import java.util.ArrayList;
@@ -65,7 +65,8 @@ public final class Outages {
         List<ServiceVersion> down = servers.stream()
                 .filter(old -> downNames.contains(old.shortName()))
                 .toList();
-        Map<String, Remedy> remedies = RemedyTrials.run(before, plan, history.lastState(), down, trialObserver);
+        Map<String, RemedyTrials.Result> remedies =
+                RemedyTrials.run(before, plan, history.lastState(), down, trialObserver);
         return new Downtime(
                 extent == Extent.COMPLETE,
                 outages.stream().map(outage -> withRemedy(outage, remedies)).toList());
@@ -82,9 +83,9 @@ public final class Outages {
                         .toList());
     }
 
-    private static Outage withRemedy(Outage outage, Map<String, Remedy> remedies) {
-        Remedy remedy = remedies.get(outage.service());
-        return outage.kind() == Kind.DOWN && remedy != null ? outage.avoidedBy(remedy) : outage;
+    private static Outage withRemedy(Outage outage, Map<String, RemedyTrials.Result> remedies) {
+        RemedyTrials.Result found = remedies.get(outage.service());
+        return outage.kind() == Kind.DOWN && found != null ? outage.avoidedBy(found.remedy(), found.storage()) : outage;
     }
 
     /** The services that are serving now, and are meant to keep running. */
@@ -120,9 +121,9 @@ public final class Outages {
     }
 
     private static boolean mayShareSocket(ServiceSpec spec) {
-        return spec.container().mounts().stream()
-                .filter(mount -> !mount.readOnly() && !ArchiveConfigs.isFilePerNode(mount))
-                .anyMatch(mount -> mount instanceof MountSpec.Volume || mount instanceof MountSpec.Bind);
+        return Mounts.of(spec).stream()
+                .anyMatch(
+                        mount -> mount.isShareable() && !(mount.place() == Mount.Place.PROJECT && mount.disposable()));
     }
 
     private List<Outage> interruptionsOf(ServiceVersion old, Extent extent) {
@@ -199,7 +200,8 @@ public final class Outages {
                 List.of(),
                 Optional.empty(),
                 Optional.of(next.shortName()),
-                Optional.of(Remedy.KEEP_NAME));
+                Optional.of(Remedy.KEEP_NAME),
+                Optional.empty());
         return Stream.concat(Stream.of(handover), lost.stream().filter(outage -> outage.kind() != Kind.HANDOVER))
                 .toList();
     }
@@ -232,7 +234,8 @@ public final class Outages {
                     addresses,
                     loss.network(),
                     loss.successor(),
-                    Optional.of(fitting).filter(_ -> removed)));
+                    Optional.of(fitting).filter(_ -> removed),
+                    Optional.empty()));
         });
         return List.copyOf(outages);
     }

@@ -1,6 +1,5 @@
 package io.stackctl.plan;
 
-import io.stackctl.cluster.Feature;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
 import io.stackctl.spec.AnonymousVolumeName;
@@ -23,7 +22,7 @@ final class AnonymousVolumePlanner {
      * A service that is deployed again after its removal gets its anonymous volumes back, just like its named volumes.
      */
     static ServiceSpec forNewService(PlanDraft draft, ServiceSpec wanted) {
-        boolean plain = isTrackedPlainService(draft, wanted);
+        boolean plain = AnonymousVolumes.isPlain(wanted);
         if (AnonymousVolumes.generation(wanted) == 0 && !plain) {
             return wanted;
         }
@@ -50,7 +49,7 @@ final class AnonymousVolumePlanner {
     static ServiceSpec forChangedService(PlanDraft draft, Service live, ServiceSpec running, ServiceSpec wanted) {
         int generation = AnonymousVolumes.generation(running);
         if (generation == 0 && AnonymousVolumes.generation(wanted) == 0) {
-            return isTrackedPlainService(draft, wanted) ? forPlainService(draft, live, running, wanted) : wanted;
+            return AnonymousVolumes.isPlain(wanted) ? forPlainService(draft, live, running, wanted) : wanted;
         }
         var paths = new ArrayList<>(AnonymousVolumes.imagePaths(running));
         if (generation <= AnonymousVolumes.FIRST_GENERATION) {
@@ -78,11 +77,6 @@ final class AnonymousVolumePlanner {
         return needsForcedUpdate
                 ? withPersistentVolumes.withForceUpdate(withPersistentVolumes.forceUpdate() + 1)
                 : withPersistentVolumes;
-    }
-
-    private static boolean isTrackedPlainService(PlanDraft draft, ServiceSpec spec) {
-        return AnonymousVolumes.isPlain(spec)
-                && Feature.WRITTEN_STORAGE.existsIn(draft.state().settings().format());
     }
 
     /** No request lists what the nodes have found, so the running spec supplies it. */
@@ -113,14 +107,14 @@ final class AnonymousVolumePlanner {
                                 AnonymousVolumeName.parse(running.name(), name).isPresent());
     }
 
-    /** Also the tasks whose volumes last for one release, because a project takes those over in the same way. */
+    /** Also the tasks whose volumes 2.0.0 named for one release, because a project takes those over in the same way. */
     private static Stream<Task> tasksWithEngineNamedVolumes(PlanDraft draft, Service live) {
         return draft.state()
                 .tasks()
                 .of(live.id())
                 .values()
-                .filter(task -> task.status().anonymousVolumes().values().stream()
-                        .anyMatch(name -> AnonymousVolumes.isEngineName(name) || SlotVolumeNames.isRenewed(name)));
+                .filter(task ->
+                        task.status().anonymousVolumes().values().stream().anyMatch(SlotVolumeNames::isFormer));
     }
 
     /** Returns an unused generation. After a rollback, generations newer than the current one still hold data. */

@@ -1,7 +1,6 @@
 package io.stackctl.plan;
 
 import io.stackctl.cluster.ClusterState;
-import io.stackctl.cluster.Feature;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
 import io.stackctl.schedule.SlotTasks;
@@ -85,8 +84,7 @@ final class DiscardedVolumes {
 
     private static List<DataLoss> losses(
             ClusterState state, Service live, String cause, BiPredicate<Task, String> discarded) {
-        boolean keptByNodes = AnonymousVolumes.keepsWrittenData(state.spec(live))
-                && Feature.WRITTEN_STORAGE.existsIn(state.settings().format());
+        boolean keptByNodes = AnonymousVolumes.keepsWrittenData(state.spec(live));
         if (state.spec(live).mode().job()) {
             return List.of();
         }
@@ -94,9 +92,7 @@ final class DiscardedVolumes {
         SlotTasks.all(state.tasks().of(live.id())).stream()
                 .flatMap(slotTasks -> Stream.concat(slotTasks.occupants().stream(), slotTasks.finalAttempt().stream()))
                 .forEach(task -> task.status().anonymousVolumes().forEach((path, name) -> {
-                    if (AnonymousVolumes.isEngineName(name)
-                            && !(keptByNodes && keepsData(state, task))
-                            && discarded.test(task, path)) {
+                    if (AnonymousVolumes.isEngineName(name) && !keptByNodes && discarded.test(task, path)) {
                         nodes.computeIfAbsent(path, _ -> new TreeSet<>())
                                 .add(VolumeReasons.name(state, task.node().orElseThrow()));
                     }
@@ -111,15 +107,6 @@ final class DiscardedVolumes {
                         cause,
                         "stackctl cp " + quoted(live.name() + ":" + path.getKey()) + " ."))
                 .toList();
-    }
-
-    /** An older daemon deletes the volumes with the container. */
-    private static boolean keepsData(ClusterState state, Task task) {
-        return task.node()
-                .flatMap(state.nodes()::get)
-                .filter(node ->
-                        Feature.WRITTEN_STORAGE.existsIn(node.description().maxLogFormat()))
-                .isPresent();
     }
 
     /**

@@ -16,7 +16,7 @@ public record FailureAction(String service, Rollout.OnFailure action, Reason rea
         OPTION,
         FILE,
         DEFAULT,
-        /** The default, which keeps the service once its new image has started on its data. */
+        /** The default, which keeps the service once its new image has written to its data. */
         DATA,
         /** The default, which does not run the old version of a job or a migration. */
         RUNS_ONCE
@@ -47,7 +47,8 @@ public record FailureAction(String service, Rollout.OnFailure action, Reason rea
         if (!planned.usesDefaultAction(spec)) {
             return planned.revision().onFailure().isPresent() ? Reason.OPTION : Reason.FILE;
         }
-        if (earlier.flatMap(old -> UpgradedStorage.storage(spec, old)).isPresent()) {
+        if (earlier.filter(old -> UpgradedStorage.isAtRisk(draft.state(), spec, old))
+                .isPresent()) {
             return Reason.DATA;
         }
         boolean runsOnce = spec.mode().job()

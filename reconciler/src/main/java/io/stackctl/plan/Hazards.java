@@ -22,6 +22,7 @@ final class Hazards {
         boolean goesBack = PreviousCommit.isDeployedBy(draft);
         if (!goesBack || !PreviousCommit.undoesFailure(draft)) {
             hazards.addAll(DetachHazards.of(draft));
+            hazards.addAll(HostDataHazards.of(draft));
             hazards.addAll(DiscardHazards.of(draft));
         }
         List<Hazard> splits = SplitHazards.of(draft, after);

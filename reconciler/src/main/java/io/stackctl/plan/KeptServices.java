@@ -3,7 +3,9 @@ package io.stackctl.plan;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.StackRevision;
+import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.RevisionOrigin;
+import io.stackctl.mount.Mount;
 import io.stackctl.release.Release;
 import io.stackctl.spec.Rollout;
 import io.stackctl.spec.ServiceSpec;
@@ -23,6 +25,7 @@ final class KeptServices {
     private final Release release;
     private final ClusterState state;
     private final StackRevision target;
+    private final UpgradedStorage upgraded;
 
     /** By the service's full name. */
     private final SortedMap<String, String> reasons = new TreeMap<>();
@@ -30,27 +33,49 @@ final class KeptServices {
     private boolean protectsData;
     private boolean preventsUndo;
 
-    private KeptServices(Release release) {
+    private KeptServices(Release release, boolean presumesUnwritten) {
         this.release = release;
         this.state = release.cluster();
         this.target = release.rollbackTarget().orElseThrow();
+        this.upgraded = new UpgradedStorage(state, target, presumesUnwritten);
     }
 
     /** For {@code abort}, which undoes everything. */
     static KeptServices none(Release release) {
-        return new KeptServices(release);
+        return new KeptServices(release, false);
     }
 
     /** Those whose data an old image could hurt, unless their failure action is an explicit {@code rollback}. */
     static KeptServices forData(Release release) {
-        var kept = new KeptServices(release);
+        return forData(new KeptServices(release, false));
+    }
+
+    /** The live tasks that alone keep their services from the automatic rollback, although they have written nothing so far. */
+    static List<Task> undecidedWriters(Release release) {
+        var kept = new KeptServices(release, true);
+        KeptServices hoped = DefaultRollback.of(release)
+                .map(rollback -> byDefault(kept, rollback))
+                .orElseGet(() -> forData(kept));
+        return hoped.upgraded.presumedUnwritten().stream()
+                .filter(task -> !hoped.preventsUndo
+                        && release.service(task.service())
+                                .filter(hoped::contains)
+                                .isEmpty())
+                .toList();
+    }
+
+    private static KeptServices forData(KeptServices kept) {
         kept.keepUpgradedData();
         kept.keepRelated(Optional.empty());
         return kept;
     }
 
     static KeptServices byDefault(Release release, DefaultRollback rollback) {
-        var kept = new KeptServices(release);
+        return byDefault(new KeptServices(release, false), rollback);
+    }
+
+    private static KeptServices byDefault(KeptServices kept, DefaultRollback rollback) {
+        Release release = kept.release;
         kept.keepUpgradedData();
         for (Service live : release.services().toList()) {
             ServiceSpec spec = kept.state.spec(live);
@@ -100,8 +125,8 @@ final class KeptServices {
     }
 
     private boolean keepIfUpgraded(Service live, ServiceSpec earlier) {
-        Optional<String> storage = UpgradedStorage.of(state, live, earlier, target);
-        storage.ifPresent(name -> keep(live, "its new image may have upgraded the files in " + name));
+        Optional<Mount> storage = upgraded.of(live, earlier);
+        storage.ifPresent(mount -> keep(live, "its new image may have upgraded the files in " + mount.description()));
         protectsData |= storage.isPresent();
         return storage.isPresent();
     }
@@ -134,8 +159,11 @@ final class KeptServices {
             }
             for (Service writer : changed) {
                 if (contains(writer) || (isProtected(writer) && upgradesFor(writer, live))) {
-                    UpgradedStorage.sharedWith(state, writer, earlier, target).ifPresent(storage -> {
-                        keep(live, "the new image of " + writer.name() + " may have upgraded the files in " + storage);
+                    upgraded.sharedWith(writer, earlier).ifPresent(storage -> {
+                        keep(
+                                live,
+                                "the new image of " + writer.name() + " may have upgraded the files in "
+                                        + storage.description());
                         protectsData = true;
                     });
                 }
@@ -213,10 +241,9 @@ final class KeptServices {
             parts.add("the same holds for " + (reasons.size() - MAX_EXPLAINED) + " more");
         }
         if (protectsData) {
-            String setting =
-                    release.revision().onFailure().isPresent() ? "--on-failure rollback" : "failure_action: rollback";
-            parts.add(setting + " would allow that. If the old image can use those files, run: stackctl rollback --to "
-                    + target.number() + " " + release.stack().name());
+            parts.add(
+                    "x-concurrent: true on the mount would allow that. If the old image can use those files, run: stackctl rollback --to "
+                            + target.number() + " " + release.stack().name());
         }
         return String.join("; ", parts);
     }

@@ -4,6 +4,7 @@ import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
+import io.stackctl.mount.Mounts;
 import io.stackctl.release.Release;
 import io.stackctl.spec.Rollout;
 import io.stackctl.spec.ServiceSpec;
@@ -106,7 +107,7 @@ final class LeftoverWriterCheck {
     private static List<Write> writes(ServiceSpec spec) {
         return spec.container().mounts().stream()
                 .filter(_ -> !spec.mode().job())
-                .flatMap(mount -> WrittenStorage.of(spec, mount, new Slot.Replica(1)).stream()
+                .flatMap(mount -> WrittenStorage.of(spec, Mounts.of(spec, mount), new Slot.Replica(1)).stream()
                         .map(storage -> new Write(storage, MountContent.normalize(mount.target()))))
                 .toList();
     }

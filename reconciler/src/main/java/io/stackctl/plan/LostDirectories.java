@@ -7,7 +7,7 @@ import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Service;
-import io.stackctl.cluster.WrittenDirectories;
+import io.stackctl.mount.HostData;
 import io.stackctl.schedule.SlotTasks;
 import io.stackctl.spec.AnonymousVolumes;
 import java.time.Instant;
@@ -66,12 +66,9 @@ public record LostDirectories(List<String> paths, List<Change> changes, List<Str
             ClusterState saved, Service service, BiPredicate<NodeId, String> isLost) {
         var lost = new TreeMap<String, Boolean>();
         for (SlotTasks slotTasks : SlotTasks.all(saved.tasks().of(service.id()))) {
-            slotTasks.tasks().reversed().stream()
-                    .filter(task -> !task.status().writtenStorage().isEmpty())
-                    .limit(1)
-                    .forEach(task -> task.node()
-                            .ifPresent(node -> WrittenDirectories.of(saved.spec(service), task)
-                                    .forEach(path -> lost.merge(path, isLost.test(node, path), Boolean::logicalAnd))));
+            HostData.inUse(saved, saved.spec(service), slotTasks.slot(), slotTasks.tasks())
+                    .forEach(files -> lost.merge(
+                            files.storage(), isLost.test(files.node(), files.storage()), Boolean::logicalAnd));
         }
         return lost;
     }

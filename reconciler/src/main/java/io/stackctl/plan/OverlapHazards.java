@@ -1,6 +1,8 @@
 package io.stackctl.plan;
 
+import io.stackctl.mount.Mounts;
 import io.stackctl.release.RunTemplates;
+import io.stackctl.spec.ConcurrentMounts;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.Rollout;
 import io.stackctl.spec.RunOnce;
@@ -35,14 +37,15 @@ final class OverlapHazards {
         Optional<ServiceSpec> live = service.liveSpec().filter(OverlapHazards::startsFirst);
         return live.isEmpty()
                 || (writtenVolume(live.get()).isEmpty()
-                        && service.spec().container().mounts().stream().anyMatch(OverlapHazards::isNamedAndWritten));
+                        && service.spec().container().mounts().stream()
+                                .anyMatch(mount -> isNamedAndWritten(service.spec(), mount)));
     }
 
-    private static boolean isNamedAndWritten(MountSpec mount) {
+    private static boolean isNamedAndWritten(ServiceSpec spec, MountSpec mount) {
         return mount instanceof MountSpec.Volume volume
                 && volume.name().isPresent()
-                && !volume.readOnly()
-                && !volume.disposable()
+                && Mounts.of(spec, mount).writesData()
+                && !ConcurrentMounts.includes(spec, mount.target())
                 && !ArchiveConfigs.isProjectVolume(volume);
     }
 
@@ -56,6 +59,7 @@ final class OverlapHazards {
     private static Optional<String> writtenVolume(ServiceSpec spec) {
         return MountContent.of(spec).stream()
                 .filter(content -> !content.readOnly()
+                        && !ConcurrentMounts.includes(spec, content.target())
                         && !PER_TASK.matcher(content.volume()).find())
                 .map(MountContent::volume)
                 .findFirst();
@@ -67,6 +71,8 @@ final class OverlapHazards {
                 service,
                 service + " would update with order start-first, so two versions would write volume " + volume
                         + " at the same time",
-                List.of("Unless the program supports that, which most databases do not, write:  order: stop-first"));
+                List.of(
+                        "Unless the program supports that, which most databases do not, write:  order: stop-first",
+                        "If it does, as with uploads, give the volume:  x-concurrent: true"));
     }
 }

@@ -9,6 +9,7 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.StopCause;
+import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.cluster.reason.TaskError;
 import io.stackctl.release.Release;
@@ -96,6 +97,11 @@ public final class ReleaseUndo {
                 .orElseGet(() -> new RevisionPlanner(draft, born));
         var cause = new RolloutCause.ReleaseFailed(target, failed);
         return new ReleaseUndo(planner, release, cause, /* keepsUpdates= */ true, kept, byDefault).plan();
+    }
+
+    /** The tasks whose end decides whether {@link #automatic} may return their services to the old image. */
+    public static List<Task> undecidedWriters(Release release) {
+        return KeptServices.undecidedWriters(release);
     }
 
     /**

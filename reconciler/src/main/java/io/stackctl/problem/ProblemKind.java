@@ -18,6 +18,7 @@ public enum ProblemKind {
     SERVICE_DOWN(Category.WORKLOAD),
     SERVICE_DEGRADED(Category.WORKLOAD),
     VOLUME_WAIT(Category.WORKLOAD),
+    DATA_LEFT_BEHIND(Category.WORKLOAD, 15),
     VOLUME_CONFLICT(Category.VOLUME),
     RESTORE_STALLED(Category.VOLUME),
     STANDBY(Category.VOLUME),

@@ -40,6 +40,7 @@ public final class Problems {
     public static Problems of(ClusterState state, Instant now, Instant wallTime, HealthyServices cache) {
         Problems found = ofListedObjects(state, now, wallTime, cache);
         VolumeProblems.find(state, found);
+        LeftDataProblems.find(state, found);
         StandbyProblems.find(state, now, found);
         found.active.replaceAll(new Reboots(state, now)::escalateIfOverdue);
         BackupProblems.findUncovered(state, found);

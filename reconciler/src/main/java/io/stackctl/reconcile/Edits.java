@@ -7,6 +7,7 @@ import io.stackctl.cluster.FormerVirtualIps;
 import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.Network;
 import io.stackctl.cluster.NetworkId;
+import io.stackctl.cluster.ReplicaFiles;
 import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.SecretId;
 import io.stackctl.cluster.Service;
@@ -45,6 +46,8 @@ final class Edits {
             new ModifiedKeys<>(Change.PutLogins::new, Change.RemoveLogins::new);
     private final ModifiedKeys<String, LocalVolume> volumes =
             new ModifiedKeys<>(Change.PutVolume::new, Change.RemoveVolume::new);
+    private final ModifiedKeys<String, ReplicaFiles> replicaFiles =
+            new ModifiedKeys<>(Change.PutReplicaFiles::new, Change.RemoveReplicaFiles::new);
     private Optional<Revision> resultsRevision = Optional.empty();
     private boolean settings;
 
@@ -60,6 +63,7 @@ final class Edits {
                 + configs.size()
                 + logins.size()
                 + volumes.size()
+                + replicaFiles.size()
                 + (resultsRevision.isPresent() ? 1 : 0)
                 + (settings ? 1 : 0);
     }
@@ -90,6 +94,8 @@ final class Edits {
             case Change.RemoveLogins(var service) -> logins.add(service);
             case Change.PutVolume(var volume) -> volumes.add(volume.name());
             case Change.RemoveVolume(var name) -> volumes.add(name);
+            case Change.PutReplicaFiles(var files) -> replicaFiles.add(files.key());
+            case Change.RemoveReplicaFiles(var key) -> replicaFiles.add(key);
             case Change.RemoveRequestResults(var through) -> resultsRevision = Optional.of(through);
             case Change.PutTrust _,
                     Change.PutNode _,
@@ -135,6 +141,7 @@ final class Edits {
         configs.forEach(id -> changes.add(new Change.RemoveConfig(id)));
         logins.collect(before.logins(), after.logins(), changes);
         volumes.collect(before.volumes(), after.volumes(), changes);
+        replicaFiles.collect(before.replicaFiles(), after.replicaFiles(), changes);
         resultsRevision.ifPresent(through -> changes.add(new Change.RemoveRequestResults(through)));
         return changes;
     }

@@ -12,13 +12,13 @@ import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskId;
 import io.stackctl.cluster.reason.TaskActivity;
+import io.stackctl.mount.Mount;
+import io.stackctl.mount.Mounts;
 import io.stackctl.rollout.DrainedServers;
 import io.stackctl.rollout.RestartRules;
 import io.stackctl.rollout.SlotHealth;
 import io.stackctl.schedule.Constraints;
 import io.stackctl.schedule.SlotTasks;
-import io.stackctl.spec.AnonymousVolumes;
-import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.Rollout;
 import io.stackctl.spec.project.Colocation;
 import io.stackctl.standby.NodeShutdown;
@@ -118,6 +118,7 @@ final class Evacuator implements Stage {
                 }
             } else if (old.alive()
                     && mustMove(draft, service, allowed, old)
+                    && !LateWrites.isReturning(draft, slotTasks, old)
                     && !isLeftToRollout(draft, gate, old)
                     && gate.admits(slotTasks)) {
                 gate.begin(slotTasks);
@@ -301,8 +302,7 @@ final class Evacuator implements Stage {
         return task.serving() instanceof Serving.Pending pending
                 && pending.entering()
                 && task.node().filter(draft::outOfSync).isPresent()
-                && AnonymousVolumes.mounts(draft.spec(task)).stream()
-                        .allMatch(mount -> mount.readOnly() || mount instanceof MountSpec.Tmpfs)
+                && Mounts.of(draft.spec(task), task).stream().noneMatch(Mount::isShareable)
                 && RestartRules.canReschedule(draft.spec(service).restart(), task)
                 && hasWaitedForNode(draft, service, task);
     }

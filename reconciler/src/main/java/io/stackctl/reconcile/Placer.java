@@ -269,15 +269,21 @@ final class Placer implements Stage {
                 place(draft, candidate, node, records);
             }
             case VolumeScheduler.Decision.Waiting(var reason) -> {
-                if (!fallBackToStopFirst(
-                        draft,
-                        loads,
-                        candidate,
-                        draft.volumes()
-                                .onlyNode(draft.state(), draft.spec(task), task.slot())
-                                .or(() -> home.filter(
-                                                found -> found.reasonToStay().isPresent())
-                                        .map(VolumeScheduler.Home::node)))) {
+                Optional<NodeId> required = draft.volumes()
+                        .onlyNode(draft.state(), draft.spec(task), task.slot())
+                        .or(() -> home.filter(found -> found.reasonToStay().isPresent())
+                                .map(VolumeScheduler.Home::node));
+                // A wait without a remedy is a transfer in progress.
+                if (required.isPresent()
+                        && reason instanceof WaitReason.Volume wait
+                        && wait.advice().remedy().isPresent()
+                        && required.equals(LateWrites.nodeToReturnTo(draft, candidate.slotTasks(), task))) {
+                    place(
+                            draft,
+                            candidate,
+                            required.get(),
+                            draft.volumes().records(draft.state(), draft.spec(task), task.slot(), required.get()));
+                } else if (!fallBackToStopFirst(draft, loads, candidate, required)) {
                     markPending(
                             draft,
                             candidate.service(),

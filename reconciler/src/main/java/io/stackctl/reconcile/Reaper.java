@@ -5,7 +5,6 @@ import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
-import io.stackctl.cluster.WrittenDirectories;
 import io.stackctl.rollout.FormerAddresses;
 import io.stackctl.schedule.SlotTasks;
 import java.util.ArrayList;
@@ -68,7 +67,6 @@ final class Reaper implements Stage {
             boolean beyondHistory = excess > 0
                     && isReapable(task)
                     && !task.equals(slotTasks.newest())
-                    && !showsDirectory(draft, slotTasks, task)
                     && !blamed.equals(Optional.of(task.id().value()));
             if ((removable || beyondHistory) && !task.equals(evidence.orElse(null))) {
                 changes.add(new Change.RemoveTask(task.key()));
@@ -78,16 +76,6 @@ final class Reaper implements Stage {
         if (!changes.isEmpty()) {
             draft.put(changes);
         }
-    }
-
-    /** Until a later task has run, only this one tells {@link SlotHomes} which node has the slot's host directory. */
-    private static boolean showsDirectory(TickDraft draft, SlotTasks slotTasks, Task task) {
-        return !task.status().writtenStorage().isEmpty()
-                && !WrittenDirectories.of(draft.spec(task), task).isEmpty()
-                && slotTasks.tasks().stream()
-                        .filter(other -> other.creationOrder().compareTo(task.creationOrder()) > 0)
-                        .allMatch(later -> later.status().runningSince().isEmpty()
-                                && later.status().writtenStorage().isEmpty());
     }
 
     /** Whether the task is unwanted and no agent runs it. A task that was never scheduled leaves nothing behind. */

@@ -45,19 +45,22 @@ final class ReleaseTransitions {
     }
 
     /**
-     * Rolls back failed releases. If the transaction's size limit allows, this happens in the transaction that detected
-     * the failure, so no request can intervene.
+     * Rolls back failed releases. That happens in the transaction that detected the failure, unless it is full or
+     * {@link FailedWriters} must end first.
      */
     static void rollBackFailed(TickDraft draft) {
         for (var stack : draft.state().stacks()) {
             Optional<Release> release = Release.of(draft.state(), stack);
-            if (release.isPresent() && needsRollback(release.get()) && draft.reconciles(stack.id())) {
+            if (release.isPresent()
+                    && needsRollback(release.get())
+                    && draft.reconciles(stack.id())
+                    && !FailedWriters.stop(draft, release.get())) {
                 rollBack(draft, release.get());
             }
         }
     }
 
-    private static boolean needsRollback(Release release) {
+    static boolean needsRollback(Release release) {
         return release.revision().result() == StackRevision.Result.FAILED
                 && release.rollbackTarget().isPresent();
     }

@@ -10,10 +10,13 @@ import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskId;
+import io.stackctl.mount.Mount;
+import io.stackctl.mount.Mounts;
 import io.stackctl.rollout.DefaultOrder;
 import io.stackctl.rollout.SlotUpdates;
 import io.stackctl.schedule.Constraints;
 import io.stackctl.schedule.SlotTasks;
+import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.Rollout;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.archive.ArchiveConfigs;
@@ -76,12 +79,21 @@ final class Replacement {
         return order == Rollout.Order.START_FIRST
                 // No task starts beside a leased one, even if the update removes the lease.
                 && draft.spec(old).timings().lease().isEmpty()
-                && !SlotHomes.hasAnonymousData(draft.spec(service), draft.spec(old), old)
+                && !hasAnonymousData(draft.spec(service), draft.spec(old), old)
                 && !SlotUpdates.keepsSingleWriter(service, draft.spec(service), draft.spec(old), old.slot())
                 // A new volume takes over the old task's writable copy of uploaded files, so that task must have
                 // stopped.
                 && !ArchiveConfigs.mountsVolumeOverWritableCopy(
                         draft.spec(service).container(), draft.spec(old).container());
+    }
+
+    /** Whether a task of {@code next} would take over data from an anonymous volume, which the file never asked two tasks to share. */
+    static boolean hasAnonymousData(ServiceSpec next, ServiceSpec outgoing, Task old) {
+        return !old.status().writtenStorage().isEmpty()
+                && AnonymousVolumes.takesOver(next, outgoing)
+                && Mounts.of(next, old).stream()
+                        .anyMatch(mount ->
+                                mount.place() == Mount.Place.ANONYMOUS && mount.hasDataOf(old) && !mount.concurrent());
     }
 
     /**

@@ -1,119 +1,174 @@
 package io.stackctl.reconcile;
 
-import io.stackctl.cluster.Feature;
 import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.ReplicaFiles;
+import io.stackctl.cluster.ReplicaFiles.Location;
+import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
-import io.stackctl.cluster.WrittenDirectories;
 import io.stackctl.cluster.reason.Advice;
+import io.stackctl.mount.HostData;
+import io.stackctl.mount.Mount;
+import io.stackctl.mount.Mounts;
 import io.stackctl.schedule.Constraints;
 import io.stackctl.schedule.SlotTasks;
 import io.stackctl.spec.AnonymousVolumes;
-import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.Namespace;
+import io.stackctl.spec.RunOnce;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.SlotVolumeNames;
+import io.stackctl.storage.VolumeRemedies;
+import io.stackctl.volume.VolumeMount;
 import io.stackctl.volume.VolumeScheduler.Home;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
-/** Finds the node on which a replica of a plain service has left files that tie no volume record to it. Valid for one tick. */
+/** Finds the node on which a replica has left files that tie no volume record to it. Valid for one tick. */
 final class SlotHomes {
     private final TickDraft draft;
-    private final List<LocalVolume> renewedVolumes;
+    private @Nullable List<LocalVolume> renewedVolumes;
 
     SlotHomes(TickDraft draft) {
         this.draft = draft;
-        this.renewedVolumes = draft.state()
-                .volumes()
-                .values()
-                .filter(volume -> SlotVolumeNames.isRenewed(volume.name()))
-                .toList();
     }
 
-    /** Whether a task of the spec {@code next} would take over data from an anonymous volume of {@code old}. */
-    static boolean hasAnonymousData(ServiceSpec next, ServiceSpec oldSpec, Task old) {
-        return takesOverVolumes(next, oldSpec)
-                && old.status().writtenStorage().values().stream()
-                        .anyMatch(name -> !name.startsWith("/") && !SlotVolumeNames.isRenewed(name));
-    }
-
-    private static boolean takesOverVolumes(ServiceSpec next, ServiceSpec old) {
-        return AnonymousVolumes.keepsWrittenData(next)
-                && AnonymousVolumes.generationInNames(next) == AnonymousVolumes.generationInNames(old);
+    /** The only node on which the task finds its data; empty if there is none, or no data. */
+    Optional<NodeId> requiredNode(Service service, SlotTasks slotTasks, Task task) {
+        ServiceSpec spec = draft.spec(task);
+        Optional<NodeId> ofVolumes = draft.volumes().onlyNode(draft.state(), spec, task.slot());
+        return ofVolumes.isPresent() || draft.volumes().isGrouped(draft.state(), draft.spec(service))
+                ? ofVolumes
+                : of(draft.spec(service), slotTasks, task)
+                        .filter(home -> home.reasonToStay().isPresent())
+                        .map(Home::node);
     }
 
     /** Empty if the task may as well run on any node. {@code spec} is the current spec of its service. */
     Optional<Home> of(ServiceSpec spec, SlotTasks slotTasks, Task task) {
-        if (!(task.slot() instanceof Slot.Replica(int number))
-                || !AnonymousVolumes.keepsWrittenData(spec)
-                || !Feature.WRITTEN_STORAGE.existsIn(draft.state().settings().format())) {
+        if (!(task.slot() instanceof Slot.Replica(int slot))) {
+            return Optional.empty();
+        }
+        return hostData(spec, slot, slotTasks).or(() -> anonymousVolumes(spec, slot, slotTasks, task));
+    }
+
+    /** Removing the node, or excluding it with a constraint, gives the files up. */
+    private Optional<Home> hostData(ServiceSpec spec, int slot, SlotTasks slotTasks) {
+        if (spec.container().mounts().isEmpty() || Mounts.of(spec).stream().noneMatch(Mount::isHostData)) {
+            return Optional.empty();
+        }
+        List<Location> own = VolumeMount.isOneOff(spec)
+                ? List.of()
+                : HostData.inUse(draft.state(), spec, slotTasks.slot(), slotTasks.tasks());
+        for (Location files : own.isEmpty() ? inherited(spec, slot) : own) {
+            Optional<Node> node = draft.state()
+                    .nodes()
+                    .get(files.node())
+                    .filter(Constraints.all(spec.placement().constraints()));
+            if (node.isPresent()) {
+                return Optional.of(new Home(
+                        files.node(),
+                        Optional.of(waitFor(spec, files.storage(), node.get()))
+                                .filter(_ -> draft.state().settings().waitsForVolumes())));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** A one-off command uses the files of its service's first replica, and a renamed service those of its former name. */
+    private List<Location> inherited(ServiceSpec spec, int slot) {
+        Optional<String> source = RunOnce.source(spec);
+        if (source.isPresent()) {
+            return HostData.mounted(spec, HostData.recorded(draft.state(), source.get(), 1));
+        }
+        Optional<String> prefix = Namespace.of(spec).map(stack -> stack + "_");
+        return prefix.stream()
+                .flatMap(start -> draft.state()
+                        .replicaFiles()
+                        .values()
+                        .filter(files -> files.service().startsWith(start)))
+                .filter(files -> files.slot() == slot && !draft.volumes().isRetained(files.service()))
+                .sorted(Comparator.comparing(ReplicaFiles::at).reversed())
+                .flatMap(files -> HostData.mounted(spec, files.locations()).stream())
+                .toList();
+    }
+
+    private Optional<Home> anonymousVolumes(ServiceSpec spec, int slot, SlotTasks slotTasks, Task task) {
+        if (!AnonymousVolumes.keepsWrittenData(spec)) {
             return Optional.empty();
         }
         List<Task> earlier = slotTasks.tasks().reversed().stream()
                 .filter(other -> !other.equals(task) && other.node().isPresent())
                 .toList();
         if (earlier.isEmpty()) {
-            var names = SlotVolumeNames.ofReplica(spec.name(), number);
-            return renewedVolumes.stream()
-                    .filter(volume -> names.hasRenewed(volume.name()))
-                    .flatMap(volume -> volume.nodes().stream())
-                    .findFirst()
-                    .map(node -> new Home(node, Optional.empty()));
+            return nodeOfRenewedVolume(spec, slot).map(node -> new Home(node, Optional.empty()));
         }
-        Task last = earlier.stream()
-                .filter(other -> other.status().runningSince().isPresent()
-                        || !other.status().writtenStorage().isEmpty())
-                .findFirst()
-                .orElse(earlier.getFirst());
-        NodeId node = last.node().orElseThrow();
-        Optional<Advice> reason = unnamedVolume(spec, last).or(() -> hostDirectory(spec, last));
+        Task last = earlier.stream().filter(Task::hasRun).findFirst().orElse(earlier.getFirst());
+        Optional<Advice> reason = formerVolume(spec, last);
         // The node may not have reported a recent write yet, so even a volume that seems empty counts here.
-        boolean preferred = (!last.status().anonymousVolumes().isEmpty()
-                        || !last.status().writtenStorage().isEmpty())
+        boolean preferred = Mounts.of(spec, last).stream()
+                        .anyMatch(
+                                mount -> mount.place() == Mount.Place.ANONYMOUS || mount.place() == Mount.Place.SCRATCH)
                 && !last.moving()
                 && earlier.getFirst().phase() != Phase.REJECTED;
-        return reason.isPresent() || preferred ? Optional.of(new Home(node, reason)) : Optional.empty();
+        return reason.isPresent() || preferred
+                ? Optional.of(new Home(last.node().orElseThrow(), reason))
+                : Optional.empty();
     }
 
-    /** A volume that the engine named gets its lasting name, and its record, only when its task ends. */
-    private Optional<Advice> unnamedVolume(ServiceSpec spec, Task last) {
-        boolean waits = draft.state().settings().waitsForVolumes() && node(last).isPresent();
-        if (!waits || !takesOverVolumes(spec, draft.spec(last))) {
+    /** Version 2.0.0 recorded such a volume when it stopped the replica. */
+    private Optional<NodeId> nodeOfRenewedVolume(ServiceSpec spec, int slot) {
+        if (renewedVolumes == null) {
+            renewedVolumes = draft.state()
+                    .volumes()
+                    .values()
+                    .filter(volume -> SlotVolumeNames.isRenewed(volume.name()))
+                    .toList();
+        }
+        var names = SlotVolumeNames.ofReplica(spec.name(), slot);
+        return renewedVolumes.stream()
+                .filter(volume -> names.hasRenewed(volume.name()))
+                .flatMap(volume -> volume.nodes().stream())
+                .findFirst();
+    }
+
+    /** A volume of a task that 2.0.0 started gets its lasting name, and its record, only when the task ends. */
+    private Optional<Advice> formerVolume(ServiceSpec spec, Task last) {
+        Optional<Node> node = last.node().flatMap(draft.state().nodes()::get);
+        if (!draft.state().settings().waitsForVolumes()
+                || node.isEmpty()
+                || !AnonymousVolumes.takesOver(spec, draft.spec(last))) {
             return Optional.empty();
         }
-        return last.status().writtenStorage().entrySet().stream()
-                .filter(entry -> AnonymousVolumes.isEngineName(entry.getValue()))
-                .map(entry -> entry.getKey())
+        return Mounts.of(spec, last).stream()
+                .filter(mount -> mount.place() == Mount.Place.ANONYMOUS && mount.hasDataOf(last))
+                .filter(mount ->
+                        SlotVolumeNames.isFormer(last.status().writtenStorage().getOrDefault(mount.target(), "")))
                 .findFirst()
-                .map(path -> Advice.of(
-                        "its data is in the anonymous volume at " + path + " on " + hostname(last)
+                .map(mount -> Advice.of(
+                        "its data is in the anonymous volume at " + mount.target() + " on "
+                                + node.get().description().hostname()
                                 + ", which can be moved once the service has been stopped",
-                        leaveBehind(spec)));
+                        VolumeRemedies.markDisposable(spec)));
     }
 
-    /** Removing the node, or excluding it with a constraint, gives the directory up. */
-    private Optional<Advice> hostDirectory(ServiceSpec spec, Task last) {
-        Optional<Node> home = node(last)
-                .filter(node -> draft.state().settings().waitsForVolumes()
-                        && Constraints.match(spec.placement().constraints(), node));
-        return home.flatMap(node -> WrittenDirectories.of(spec, last).stream()
-                .findFirst()
-                .map(directory -> waitFor(spec, directory, node)));
-    }
-
-    private static Advice waitFor(ServiceSpec spec, String directory, Node node) {
-        String place = "its data is in the directory " + directory + " on "
-                + node.description().hostname();
+    private static Advice waitFor(ServiceSpec spec, String storage, Node node) {
+        String place = "its data is in " + storage + " on " + node.description().hostname();
         if (node.status().isAliveWithoutSession()) {
             return Advice.of(
                     place + ", which receives no updates: " + node.status().message());
         }
+        String lastResort =
+                "add :ro to the mount if the service only reads it, or " + VolumeRemedies.markDisposable(spec);
         if (node.status().state() != Node.State.READY) {
-            return Advice.of(place + ", which is down", "bring the node back, or, " + leaveBehind(spec));
+            return Advice.of(
+                    place + ", which is down",
+                    "bring the node back, or restore the files on another node and constrain the service to that node; otherwise "
+                            + lastResort);
         }
         String obstacle = switch (node.availability()) {
             case DRAIN -> "is drained";
@@ -122,19 +177,6 @@ final class SlotHomes {
         };
         return Advice.of(
                 place + ", which " + obstacle,
-                "copy it to another node and constrain the service to that node, or, " + leaveBehind(spec));
-    }
-
-    private static String leaveBehind(ServiceSpec spec) {
-        return "to leave the data behind, add " + MountSpec.Volume.DISPOSABLE_LABEL + "=true to "
-                + (Namespace.of(spec).isPresent() ? "deploy.labels" : "the service's labels");
-    }
-
-    private Optional<Node> node(Task task) {
-        return task.node().flatMap(draft.state().nodes()::get);
-    }
-
-    private String hostname(Task task) {
-        return node(task).orElseThrow().description().hostname();
+                "copy it to another node and constrain the service to that node; otherwise " + lastResort);
     }
 }

@@ -23,14 +23,16 @@ final class Starter implements Stage {
                 continue;
             }
             var replacements = new ReplacementGate(draft, service);
+            boolean heldBack = FailedWriters.holdBack(draft, service);
             for (var slotTasks : draft.slotIndex(service).tasksBySlot()) {
-                if (!keepsOldTask(order, service, slotTasks)) {
+                if (!heldBack && !keepsOldTask(order, service, slotTasks)) {
                     Handover.run(draft, service, replacements, slotTasks);
                 }
             }
             for (var slotTasks : draft.slotIndex(service).tasksBySlot()) {
                 for (var task : slotTasks.tasks()) {
-                    if (LostSlots.recordWait(draft, service, task)) {
+                    if (LostSlots.recordWait(draft, service, task)
+                            || (heldBack && task.version().equals(service.version()))) {
                         continue;
                     }
                     if (task.desired() == Desired.READY && task.occupiesSlot() && task.alive()) {

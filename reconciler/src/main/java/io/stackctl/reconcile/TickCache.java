@@ -274,7 +274,8 @@ public final class TickCache {
                 && before.networks() == after.networks()
                 && onlyGainedStandalone(before.secrets(), after.secrets(), StoredSecret::stack)
                 && onlyGainedStandalone(before.configs(), after.configs(), StoredConfig::stack)
-                && before.logins() == after.logins();
+                && before.logins() == after.logins()
+                && before.replicaFiles() == after.replicaFiles();
     }
 
     /**

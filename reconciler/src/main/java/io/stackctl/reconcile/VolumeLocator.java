@@ -1,6 +1,7 @@
 package io.stackctl.reconcile;
 
 import io.stackctl.cluster.Change;
+import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
@@ -15,6 +16,7 @@ import io.stackctl.spec.ServiceSpec;
 import io.stackctl.storage.SharedStorage;
 import io.stackctl.volume.VolumeMount;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -92,12 +94,16 @@ final class VolumeLocator implements Stage {
                         .isPresent();
     }
 
-    /** The oldest task that fills the slot, or else the last one that ran. */
+    /** The oldest task that fills the slot, or else the last one that ran. A task that is only prepared shows the least. */
     private static Optional<Task> taskWithData(SlotTasks slotTasks) {
-        return Stream.concat(
+        List<Task> newestFirst = slotTasks.tasks().reversed();
+        return Stream.of(
+                        slotTasks.occupants().stream().filter(task -> task.desired() != Desired.READY),
+                        newestFirst.stream().filter(Task::hasRun),
                         slotTasks.occupants().stream(),
-                        slotTasks.tasks().reversed().stream()
+                        newestFirst.stream()
                                 .filter(task -> task.status().container().isPresent()))
+                .flatMap(tasks -> tasks)
                 .filter(task -> task.node().isPresent())
                 .findFirst();
     }

@@ -42,8 +42,7 @@ public final class DefaultOrder {
         ServiceSpec outgoing = state.spec(old.spec());
         return OrderReason.ONE_SHOT
                 .when(!SlotHealth.isLongRunning(next) || !SlotHealth.isLongRunning(outgoing))
-                .or(() -> ExclusiveResources.of(next))
-                .or(() -> ExclusiveResources.of(outgoing, old))
+                .or(() -> ExclusiveResources.between(next, outgoing, old))
                 .or(() -> OrderReason.OUTGOING_VERSION.when(rollsBackStopFirstVersion(outgoing)))
                 .or(() -> OrderReason.SHARED_NAMESPACE.when(ownsSharedNamespace))
                 .or(() -> OrderReason.UNSEEN_PORTS.when(hasClientsIfListening && dependsOnUnseenPorts(outgoing, old)))

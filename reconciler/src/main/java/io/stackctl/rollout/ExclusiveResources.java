@@ -1,36 +1,69 @@
 package io.stackctl.rollout;
 
 import io.stackctl.cluster.Task;
-import io.stackctl.spec.AnonymousVolumes;
-import io.stackctl.spec.MountSpec;
+import io.stackctl.mount.Mount;
+import io.stackctl.mount.Mounts;
+import io.stackctl.spec.ConcurrentMounts;
 import io.stackctl.spec.NodeAccess;
 import io.stackctl.spec.PortSpec;
 import io.stackctl.spec.ServiceSpec;
-import io.stackctl.spec.archive.ArchiveConfigs;
 import io.stackctl.spec.project.SharedNamespaces;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Finds what a task holds that a second task of its slot could not safely hold at the same time. */
 public final class ExclusiveResources {
     private static final String HOST = "host";
 
-    /** A read-only mount protects neither a socket nor a device, and a parent directory includes them. */
-    private static final Pattern SOCKET_PATHS = Pattern.compile("/|/var|(/var)?/run|.*/(docker|podman)\\.sock");
-
-    private static final Pattern DEVICE_PATHS = Pattern.compile("/dev(/.*)?");
-
-    /** Commonly mounted without {@code :ro}, and never written. */
-    private static final List<String> TIME_ZONE_FILES = List.of("/etc/localtime", "/etc/timezone");
-
     private ExclusiveResources() {}
 
-    /** The first such resource that the spec declares. */
+    /** The first such resource that the spec declares. A project's files do not count, because they may stay unwritten. */
     public static Optional<OrderReason> of(ServiceSpec spec) {
-        return AnonymousVolumes.mounts(spec).stream()
-                .flatMap(mount -> ofMount(mount).stream())
+        return OrderReason.WRITABLE_DATA
+                .when(Mounts.of(spec).stream()
+                        .anyMatch(mount -> mount.place() != Mount.Place.PROJECT && needsOneWriter(spec, mount)))
+                .or(() -> besidesFiles(spec));
+    }
+
+    /** The first such resource that keeps a task of {@code next} from running beside {@code old}, a task of {@code outgoing}. */
+    static Optional<OrderReason> between(ServiceSpec next, ServiceSpec outgoing, Task old) {
+        return OrderReason.WRITABLE_DATA
+                .when(!mounts(next, outgoing, old).isEmpty())
+                .or(() -> besidesFiles(next))
+                .or(() -> besidesFiles(outgoing));
+    }
+
+    /**
+     * The mounts of either version that only one task may have at a time. Even an empty one counts, because a program such as
+     * Redis may write its first file as it stops.
+     */
+    public static List<Mount> mounts(ServiceSpec next, ServiceSpec outgoing, Task old) {
+        List<Mount> current = Mounts.of(outgoing, old);
+        return Stream.concat(current.stream(), Mounts.of(next).stream())
+                .filter(mount -> needsOneWriter(next, mount))
+                .filter(mount -> mount.place() != Mount.Place.PROJECT
+                        || !(mount.disposable()
+                                || current.stream()
+                                        .anyMatch(own -> own.hasSameFilesAs(mount) && own.isOriginalFor(old))))
+                .distinct()
+                .toList();
+    }
+
+    /** The new version decides, so that the release that adds {@code x-concurrent} gains from it. */
+    private static boolean needsOneWriter(ServiceSpec next, Mount mount) {
+        return !mount.readOnly()
+                && (mount.isStorage() || mount.place() == Mount.Place.RUNTIME)
+                && !ConcurrentMounts.includes(next, mount.target());
+    }
+
+    /** A read-only mount protects neither a socket nor a device. */
+    private static Optional<OrderReason> besidesFiles(ServiceSpec spec) {
+        return Mounts.of(spec).stream()
+                .flatMap(mount -> OrderReason.DOCKER_SOCKET
+                        .when(mount.place() == Mount.Place.ENGINE_SOCKET)
+                        .or(() -> OrderReason.DEVICE.when(mount.place() == Mount.Place.DEVICE))
+                        .stream())
                 .findFirst()
                 .or(() -> OrderReason.LEASE.when(spec.timings().lease().isPresent()))
                 .or(() -> OrderReason.HOST_PORT.when(
@@ -41,36 +74,6 @@ public final class ExclusiveResources {
                         .anyMatch(network -> network.address().isPresent())))
                 .or(() -> OrderReason.DEVICE.when(hasDevice(spec)))
                 .or(() -> OrderReason.SHARED_NAMESPACE.when(joinsNamespace(spec)));
-    }
-
-    /**
-     * Also counts the volumes of the task's image. Even an empty one does, because a program such as Redis may write its
-     * first file as it stops.
-     */
-    static Optional<OrderReason> of(ServiceSpec spec, Task task) {
-        boolean keepsAll = AnonymousVolumes.generation(spec) > 0;
-        return of(spec).or(() -> OrderReason.WRITABLE_DATA.when(task.status().anonymousVolumes().keySet().stream()
-                .anyMatch(path -> keepsAll || !AnonymousVolumes.isTemporary(path))));
-    }
-
-    private static Optional<OrderReason> ofMount(MountSpec mount) {
-        return switch (mount) {
-            case MountSpec.Bind bind -> {
-                String source = AnonymousVolumes.normalizePath(bind.source());
-                yield OrderReason.DOCKER_SOCKET
-                        .when(SOCKET_PATHS.matcher(source).matches())
-                        .or(() -> OrderReason.DEVICE.when(
-                                DEVICE_PATHS.matcher(source).matches()))
-                        .or(() ->
-                                OrderReason.WRITABLE_DATA.when(!bind.readOnly() && !TIME_ZONE_FILES.contains(source)));
-            }
-            case MountSpec.Volume volume ->
-                OrderReason.WRITABLE_DATA.when(!volume.readOnly()
-                        && !ArchiveConfigs.isFilePerNode(volume)
-                        && (volume.name().isPresent() || !AnonymousVolumes.isTemporary(volume.target())));
-            case MountSpec.NamedPipe _ -> Optional.of(OrderReason.DEVICE);
-            case MountSpec.Tmpfs _ -> Optional.empty();
-        };
     }
 
     private static boolean hasDevice(ServiceSpec spec) {

@@ -7,9 +7,11 @@ import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
+import io.stackctl.mount.Mounts;
 import io.stackctl.schedule.Constraints;
 import io.stackctl.schedule.SlotTasks;
 import io.stackctl.schedule.Slots;
+import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.Constraint;
 import io.stackctl.spec.Rollout;
 import io.stackctl.spec.ServiceSpec;
@@ -29,8 +31,10 @@ public final class SlotUpdates {
             return true;
         }
         if (task.node().isEmpty()) {
-            // The scheduler places a task by its own spec, so it must not keep the old placement.
-            return !desired.placement().equals(actual.placement());
+            // The scheduler places a task by its own spec, so it must not keep the old placement, or wait for data that
+            // was given up.
+            return !desired.placement().equals(actual.placement())
+                    || AnonymousVolumes.isDisposable(desired) != AnonymousVolumes.isDisposable(actual);
         }
         List<Constraint> constraints = desired.placement().constraints();
         return !constraints.equals(actual.placement().constraints())
@@ -50,7 +54,10 @@ public final class SlotUpdates {
                 && restored.update().order() == Rollout.Order.START_FIRST
                 && (outgoing.update().order() == Rollout.Order.STOP_FIRST
                         || outgoing.rollback().order() == Rollout.Order.STOP_FIRST)
-                && WrittenStorage.of(outgoing, slot).stream().anyMatch(storage -> storage.isWrittenBy(restored, slot));
+                && Mounts.of(outgoing).stream()
+                        .filter(mount -> !mount.concurrent())
+                        .flatMap(mount -> WrittenStorage.of(outgoing, mount, slot).stream())
+                        .anyMatch(storage -> storage.isWrittenBy(restored, slot));
     }
 
     /** Whether the slot has a task of the spec, or has exhausted its restarts with one. */

@@ -4,14 +4,15 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Progress;
+import io.stackctl.cluster.ReplicaFiles;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
-import io.stackctl.cluster.WrittenDirectories;
-import io.stackctl.spec.AnonymousVolumes;
+import io.stackctl.mount.HostData;
+import io.stackctl.mount.Mount;
+import io.stackctl.mount.Mounts;
 import io.stackctl.spec.DataDirectory;
 import io.stackctl.spec.Mode;
-import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.Restart;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.project.Colocation;
@@ -77,21 +78,19 @@ public final class Rebalance {
     }
 
     private static Optional<String> writtenDirectory(ClusterState state, Service service) {
-        return state.tasks()
-                .of(service.id())
-                .values()
-                .filter(Task::occupiesSlot)
-                .flatMap(task -> WrittenDirectories.of(state.spec(service), task).stream())
+        return SlotTasks.all(state.tasks().of(service.id())).stream()
+                .filter(SlotTasks::isOccupied)
+                .flatMap(slotTasks ->
+                        HostData.inUse(state, state.spec(service), slotTasks.slot(), slotTasks.tasks()).stream())
+                .map(ReplicaFiles.Location::storage)
                 .findFirst();
     }
 
     private static Optional<String> localVolume(ServiceSpec spec) {
-        return AnonymousVolumes.mounts(spec).stream()
-                .filter(MountSpec.Volume.class::isInstance)
-                .map(MountSpec.Volume.class::cast)
-                .filter(volume -> volume.onNodeDisk() && !volume.disposable())
+        return Mounts.of(spec).stream()
+                .filter(Mount::isOnNodeDisk)
+                .map(Mount::source)
                 .findFirst()
-                .flatMap(MountSpec.Volume::name)
                 .or(() -> DataDirectory.of(spec).stream()
                         .map(DataDirectory::volume)
                         .findFirst());

@@ -8,10 +8,9 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.StopCause;
 import io.stackctl.cluster.Task;
-import io.stackctl.spec.AnonymousVolumes;
+import io.stackctl.mount.Mounts;
 import io.stackctl.spec.DataDirectory;
 import io.stackctl.spec.Mode;
-import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.ServiceSpec;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -194,11 +193,7 @@ public record Slots(List<SlotTasks> kept, List<SlotTasks> surplus, List<Slot> mi
     }
 
     private static boolean hasData(ServiceSpec spec) {
-        return AnonymousVolumes.mounts(spec).stream()
-                        .anyMatch(mount -> mount instanceof MountSpec.Volume volume
-                                && volume.onNodeDisk()
-                                && !volume.readOnly()
-                                && !volume.disposable())
+        return Mounts.of(spec).stream().anyMatch(mount -> mount.isOnNodeDisk() && !mount.readOnly())
                 || DataDirectory.of(spec).stream().anyMatch(directory -> !directory.readOnly());
     }
 }

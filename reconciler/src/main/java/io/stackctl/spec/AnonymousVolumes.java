@@ -40,10 +40,6 @@ public final class AnonymousVolumes {
     /** The generation of a plain stack's service, once it is not the first. */
     private static final String RENEWAL_LABEL = "io.stackctl.volume-generation";
 
-    /** Files below these paths are never meant to outlive a release. */
-    private static final List<String> TEMPORARY_PATHS =
-            List.of("/tmp/", "/run/", "/var/run/", "/var/cache/", "/var/log/");
-
     private static final int MAX_PATH_LENGTH = 4096;
     private static final Pattern GENERATION = Pattern.compile("[1-9][0-9]{0,8}");
     private static final Pattern ENGINE_NAME = Pattern.compile("[0-9a-f]{64}");
@@ -94,19 +90,19 @@ public final class AnonymousVolumes {
                 && RunOnce.source(spec).isEmpty();
     }
 
-    /** Whether the nodes decide, by the image and the path, which of the service's anonymous volumes hold data. */
+    /** Whether the nodes observe which of the service's anonymous volumes hold data. */
     public static boolean keepsWrittenData(ServiceSpec spec) {
         return isPlain(spec) && !isDisposable(spec);
+    }
+
+    /** Whether the tasks of a plain service's spec {@code next} get the anonymous volumes of those of {@code earlier}. */
+    public static boolean takesOver(ServiceSpec next, ServiceSpec earlier) {
+        return keepsWrittenData(next) && generationInNames(next) == generationInNames(earlier);
     }
 
     /** Whether a service label says that tasks may leave their anonymous volumes and host directories behind. */
     public static boolean isDisposable(ServiceSpec spec) {
         return "true".equals(spec.labels().get(MountSpec.Volume.DISPOSABLE_LABEL));
-    }
-
-    /** Whether a release of a plain stack renews an anonymous volume at this path, whatever the image has there. */
-    public static boolean isTemporary(String path) {
-        return TEMPORARY_PATHS.stream().anyMatch((path + "/")::startsWith);
     }
 
     /** The paths at which a plain service is known to have data in an anonymous volume. */
@@ -140,8 +136,7 @@ public final class AnonymousVolumes {
         }
         var mounts = new ArrayList<>(spec.container().mounts());
         for (var path : unmountedImagePaths(spec, imagePaths(spec))) {
-            mounts.add(new MountSpec.Volume(
-                    Optional.empty(), path, false, false, Optional.empty(), Immutable.emptyMap(), Optional.empty()));
+            mounts.add(MountSpec.Volume.anonymous(path));
         }
         SortedSet<String> preserved = paths(spec);
         mounts.replaceAll(mount -> mount instanceof MountSpec.Volume volume

@@ -46,6 +46,12 @@ public sealed interface MountSpec {
             labels = Immutable.sorted((Map<String, String>) labels);
         }
 
+        /** What the engine creates for a {@code VOLUME} of an image. */
+        public static Volume anonymous(String target) {
+            return new Volume(
+                    Optional.empty(), target, false, false, Optional.empty(), Immutable.emptyMap(), Optional.empty());
+        }
+
         /** The driver that the engine uses to create the volume, with the default filled in. */
         public Driver effectiveDriver() {
             var declared = driver.orElseGet(() -> new Driver("", Immutable.emptyMap()));

@@ -139,11 +139,12 @@ public record ServiceSpec(
     }
 
     /** The effective update order. A lease forces stop-first, because two tasks of a slot must never overlap. So does data
-     * in a plain service's anonymous volume, which the file never asked two tasks to share. */
+     * in a plain service's anonymous volume, unless the file lets two versions use it. */
     public Rollout.Order order(Rollout rollout) {
         return rollout.order() == Rollout.Order.STOP_FIRST
                         || timings.lease().isPresent()
-                        || !AnonymousVolumes.dataPaths(this).isEmpty()
+                        || !AnonymousVolumes.dataPaths(this).stream()
+                                .allMatch(path -> ConcurrentMounts.includes(this, path))
                 ? Rollout.Order.STOP_FIRST
                 : rollout.order();
     }

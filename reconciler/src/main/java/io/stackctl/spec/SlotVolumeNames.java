@@ -10,10 +10,13 @@ public final class SlotVolumeNames {
     /** The number of hexadecimal digits that identify a release. */
     public static final int RELEASE_DIGITS = 12;
 
+    private static final int TASK_ID_LENGTH = 12;
     private static final Pattern RENEWED = Pattern.compile(".+\\.(?:[0-9]+|global)-r[0-9a-f]{12}\\..+");
 
     private static final Pattern ANY_SUFFIX =
-            Pattern.compile("(?:[0-9]+|global)(?:-v[0-9]+|-r[0-9a-f]{12}|-previous)?\\..+");
+            Pattern.compile("(?:[0-9]+|global)(?:-v[0-9]+|-r[0-9a-f]{12}|-previous|-left-[^.]+)?\\..+");
+
+    private static final Pattern LEFT_BEHIND = Pattern.compile(".+\\.(?:[0-9]+|global)-left-[^.]+\\..+");
 
     private final String service;
 
@@ -33,7 +36,17 @@ public final class SlotVolumeNames {
         return new SlotVolumeNames(service, "global");
     }
 
-    /** Whether a volume of this name lasts for one release. */
+    /** Whether a volume of this name is not its replica's for good: the engine named it, or 2.0.0 did for one release. */
+    public static boolean isFormer(String volume) {
+        return AnonymousVolumes.isEngineName(volume) || isRenewed(volume);
+    }
+
+    /** Whether this is a {@linkplain #leftBehind volume of files that a task has left behind}. */
+    public static boolean isLeftBehind(String volume) {
+        return LEFT_BEHIND.matcher(volume).matches();
+    }
+
+    /** Whether version 2.0.0 created the volume for one release. */
     public static boolean isRenewed(String volume) {
         return RENEWED.matcher(volume).matches();
     }
@@ -49,12 +62,12 @@ public final class SlotVolumeNames {
         return name(generation == AnonymousVolumes.FIRST_GENERATION ? "" : "-v" + generation, path);
     }
 
-    /** The volume for data that other data has displaced. */
-    public String displaced(String path) {
-        return name("-previous", path);
+    /** The volume for what a task wrote while another task of the replica had the volume for data. */
+    public String leftBehind(String task, String path) {
+        return name("-left-" + task.substring(0, Math.min(task.length(), TASK_ID_LENGTH)), path);
     }
 
-    /** The volume that lasts for one release. */
+    /** The volume that version 2.0.0 created for one release. */
     public String renewed(String release, String path) {
         return name("-r" + release, path);
     }
@@ -62,14 +75,6 @@ public final class SlotVolumeNames {
     /** Whether this is a volume of any of the replica's releases. */
     public boolean hasRenewed(String volume) {
         return volume.startsWith(service + "." + replica + "-r") && isRenewed(volume);
-    }
-
-    /** Whether this is the volume of any of the replica's releases at the path. */
-    public boolean hasRenewed(String volume, String path) {
-        int start = (service + "." + replica + "-r").length();
-        return hasRenewed(volume)
-                && volume.equals(
-                        renewed(volume.substring(start, Math.min(volume.length(), start + RELEASE_DIGITS)), path));
     }
 
     private String name(String suffix, String path) {

@@ -3,6 +3,7 @@ package io.stackctl.storage;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.OwningStack;
 import io.stackctl.cluster.Slot;
+import io.stackctl.mount.Mounts;
 import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.Namespace;
@@ -142,7 +143,7 @@ public final class CrossStackStorage {
             return Stream.empty();
         }
         return AnonymousVolumes.mounts(spec).stream()
-                .flatMap(mount -> WrittenStorage.behind(spec, mount, new Slot.Replica(1)).stream()
+                .flatMap(mount -> WrittenStorage.behind(spec, Mounts.of(spec, mount), new Slot.Replica(1)).stream()
                         .map(storage -> new Use(stack, spec, mount, storage)));
     }
 }

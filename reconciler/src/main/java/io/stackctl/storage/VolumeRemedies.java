@@ -3,6 +3,9 @@ package io.stackctl.storage;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
+import io.stackctl.spec.MountSpec;
+import io.stackctl.spec.Namespace;
+import io.stackctl.spec.ServiceSpec;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -101,5 +104,12 @@ public record VolumeRemedies(String volume, Optional<String> node) {
 
     private String copy(String option) {
         return node.map(name -> option + " " + name + " ").orElse("") + volume;
+    }
+
+    /** The way out for a service that may leave its anonymous volumes, host paths and project files behind. */
+    public static String markDisposable(ServiceSpec spec) {
+        return "add " + MountSpec.Volume.DISPOSABLE_LABEL + "=true to "
+                + (Namespace.of(spec).isPresent() ? "deploy.labels" : "the service's labels")
+                + ", which starts the service without that data, and discards its data from then on";
     }
 }

@@ -5,17 +5,15 @@ import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.TaskId;
 import io.stackctl.cluster.TaskKey;
-import io.stackctl.spec.AnonymousVolumes;
-import io.stackctl.spec.MountSpec;
+import io.stackctl.mount.Mount;
+import io.stackctl.mount.Mounts;
 import io.stackctl.spec.Platform;
 import io.stackctl.spec.ServiceSpec;
-import io.stackctl.spec.archive.ArchiveConfigs;
 import io.stackctl.template.GoTemplate;
 import io.stackctl.template.TemplateException;
 import io.stackctl.view.TaskPlaceholders;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /**
  * A volume or a host directory that a task mounts for writing.
@@ -24,39 +22,27 @@ import java.util.regex.Pattern;
  * @param local false if the spec indicates shared storage, where several nodes may access the same data under this name
  */
 public record WrittenStorage(String name, boolean local) {
-    /**
-     * Host paths that do not count as written storage: sockets, devices and settings, which services commonly
-     * bind-mount without {@code :ro}.
-     */
-    private static final Pattern SYSTEM_PATHS =
-            Pattern.compile("/|/(dev|proc|sys|run|etc|var/run)(/.*)?|/(tmp|var/log)/?");
 
     private static final long TEMPLATE_BUDGET = 10_000;
 
     public static List<WrittenStorage> of(ServiceSpec spec, Slot slot) {
-        var mounts = AnonymousVolumes.mounts(spec);
+        List<Mount> mounts = Mounts.of(spec);
         if (mounts.isEmpty()) {
             return List.of();
         }
         return mounts.stream().flatMap(mount -> of(spec, mount, slot).stream()).toList();
     }
 
-    public static Optional<WrittenStorage> of(ServiceSpec spec, MountSpec mount, Slot slot) {
+    public static Optional<WrittenStorage> of(ServiceSpec spec, Mount mount, Slot slot) {
         return mount.readOnly() ? Optional.empty() : behind(spec, mount, slot);
     }
 
     /** The storage that the mount would write if it were writable. */
-    static Optional<WrittenStorage> behind(ServiceSpec spec, MountSpec mount, Slot slot) {
-        if (mount instanceof MountSpec.Bind bind
-                && !SYSTEM_PATHS.matcher(bind.source()).matches()) {
-            return Optional.of(new WrittenStorage(
-                    expandPlaceholders(bind.source(), spec, slot).replaceAll("/$", ""), true));
-        }
-        return mount instanceof MountSpec.Volume volume
-                        && volume.name().isPresent()
-                        && !ArchiveConfigs.isFilePerNode(volume)
-                ? Optional.of(
-                        new WrittenStorage(expandPlaceholders(volume.name().get(), spec, slot), volume.onNodeDisk()))
+    static Optional<WrittenStorage> behind(ServiceSpec spec, Mount mount, Slot slot) {
+        boolean perNode = mount.place() == Mount.Place.PROJECT && mount.disposable();
+        return mount.isStorage() && !mount.source().isEmpty() && !perNode
+                ? Optional.of(new WrittenStorage(
+                        expandPlaceholders(mount.source(), spec, slot), mount.place() != Mount.Place.REMOTE))
                 : Optional.empty();
     }
 

@@ -200,6 +200,8 @@ public record DesiredNodeStates(
                         Change.RemoveBackupRepository _,
                         Change.PutBackupStatus _,
                         Change.RemoveBackupStatus _,
+                        Change.PutReplicaFiles _,
+                        Change.RemoveReplicaFiles _,
                         Change.PutAcceptedCommand _,
                         Change.RemoveAcceptedCommand _,
                         Change.PutFormerVirtualIps _,

@@ -13,11 +13,13 @@ import io.stackctl.cluster.reason.Advice;
 import io.stackctl.cluster.reason.WaitReason;
 import io.stackctl.schedule.NodeLoads;
 import io.stackctl.schedule.Scheduler;
+import io.stackctl.spec.AnonymousVolumeName;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.RunOnce;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.project.Colocation;
+import io.stackctl.storage.VolumeRemedies;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -66,6 +68,11 @@ public final class VolumeScheduler {
     /** The service of that name, unless it is being removed. */
     public Optional<Service> service(String name) {
         return index.service(name);
+    }
+
+    /** Whether the service exists, and is not waiting to be pruned. */
+    public boolean isRetained(String name) {
+        return index.isRetained(name);
     }
 
     /** Whether the tasks of a service with this spec are placed together with other services. */
@@ -232,10 +239,24 @@ public final class VolumeScheduler {
                 new WaitReason.Unschedulable(Scheduler.whyNot(
                         loads, key, slot instanceof Slot.OnNode(var node) ? Optional.of(node) : Optional.empty()));
             case VolumeAffinity.Nodes.Only(var nodes, var volume) ->
-                new WaitReason.Volume(VolumeReasons.nodeUnavailable(
-                        state, volume, nodes.first(), Scheduler.whyNot(loads, key, Optional.of(nodes.first()))));
+                new WaitReason.Volume(withLabelRemedy(
+                        state.spec(key),
+                        volume,
+                        VolumeReasons.nodeUnavailable(
+                                state,
+                                volume,
+                                nodes.first(),
+                                Scheduler.whyNot(loads, key, Optional.of(nodes.first())))));
             case VolumeAffinity.Nodes.Split(var volumes) -> new WaitReason.Volume(VolumeReasons.split(state, volumes));
         };
+    }
+
+    /** The user may not know of an anonymous volume, which is often a cache. The label comes last, because it gives up data. */
+    private static Advice withLabelRemedy(ServiceSpec spec, String volume, Advice advice) {
+        return advice.remedy().isPresent()
+                        && AnonymousVolumeName.parse(spec.name(), volume).isPresent()
+                ? advice.followedBy("; for a cache, " + VolumeRemedies.markDisposable(spec))
+                : advice;
     }
 
     /**

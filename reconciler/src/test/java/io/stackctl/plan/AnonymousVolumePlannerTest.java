@@ -138,7 +138,7 @@ class AnonymousVolumePlannerTest {
 
     @Test
     void thePlanNamesTheVolumesThatGoWithTheirTasks() {
-        run(plain(db(1)), ENGINE_NAME);
+        run(plain(db(1).withLabels(Immutable.sorted(Map.of(MountSpec.Volume.DISPOSABLE_LABEL, "true")))), ENGINE_NAME);
         var discarded = tuple(DataLoss.Kind.DISCARDED, "demo_db:/data", "stackctl cp demo_db:/data .");
 
         for (var plan : List.of(

@@ -51,7 +51,7 @@ class PlainStackDataTest {
     void useCurrentFormat() {
         deploys.change(new Change.PutSettings(deploys.state()
                 .settings()
-                .withFormat(Feature.WRITTEN_STORAGE.format())
+                .withFormat(Feature.OBSERVED_STORAGE.format())
                 .waitingForVolumes(true)));
     }
 
@@ -113,9 +113,10 @@ class PlainStackDataTest {
     }
 
     @Test
-    void aVolumeThatReleasesRenewPinsNothing() {
+    void aDrainLeavesATaskWithAVolumeThatAnEarlierVersionWouldHaveRenewed() {
         run(db(1), RENEWED, true);
-        assertThat(nodeAfterDrain()).contains(new NodeId("node-b"));
+
+        assertThat(nodeAfterDrain()).isEmpty();
     }
 
     @Test
@@ -222,7 +223,7 @@ class PlainStackDataTest {
     }
 
     @Test
-    void theHistoryLimitSparesTheTaskThatShowsWhereTheDirectoryIs() {
+    void theNodeOfADirectoryIsRememberedBeyondTheTaskHistory() {
         run(bound(db(1)), "/srv/db", true);
         for (int attempt = 0; attempt <= deploys.state().settings().taskHistory() + 1; attempt++) {
             Task task = newest();
@@ -234,7 +235,7 @@ class PlainStackDataTest {
             assertThat(newest().id()).isNotEqualTo(task.id());
             assertThat(newest().node()).contains(HOME);
         }
-        assertThat(tasks().getFirst().status().writtenStorage()).isNotEmpty();
+        assertThat(tasks()).allMatch(task -> task.status().writtenStorage().isEmpty());
     }
 
     @Test

@@ -202,7 +202,8 @@ class RevisionCommandsTest {
                 List.of(),
                 Optional.empty(),
                 Optional.empty(),
-                Optional.of(Outage.Remedy.START_FIRST));
+                Optional.of(Outage.Remedy.START_FIRST),
+                Optional.empty());
         cluster.plan = cluster.plan.toBuilder()
                 .setDowntime(DowntimeCodec.toMessage(new Downtime(true, List.of(outage))))
                 .build();

@@ -19,6 +19,7 @@ final class Modules {
         "io.stackctl.schedule..",
         "io.stackctl.release..",
         "io.stackctl.volume..",
+        "io.stackctl.mount..",
         "io.stackctl.storage..",
         "io.stackctl.standby..",
         "io.stackctl.rollout..",

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.function.Predicate;
+import java.util.function.Function;
 
 /** The engine's named volumes, and the containers that mount them. */
 public interface EngineVolumes {
@@ -61,11 +61,12 @@ public interface EngineVolumes {
     }
 
     /**
-     * Tests a temporary volume that the engine has filled with what the image has at the path. Nothing of the image runs.
-     * False if containers cannot be created.
+     * Examines a temporary volume that the engine has filled with what the image has at the path. Nothing of the image runs.
+     * Empty if containers cannot be created.
      */
-    default boolean testImageContent(String image, String path, Predicate<Volume> test) throws RuntimeFailure {
-        return false;
+    default <T> Optional<T> examineImage(String image, String path, Function<Volume, Optional<T>> examination)
+            throws RuntimeFailure {
+        return Optional.empty();
     }
 
     /** The directory on the engine's host that contains the local volumes. */

@@ -26,16 +26,11 @@ public final class Labels {
      */
     public static final String SOCKET_MOUNT = "io.stackctl.socket-mount";
 
-    /**
-     * Set to {@link #NEW_VOLUMES} or {@link #INHERITED_VOLUMES} on a container whose anonymous volumes are not backed
-     * by named volumes that persist across tasks. Containers created by an earlier version of stackctl lack it.
-     */
+    /** Earlier releases set this to {@link #INHERITED_VOLUMES} on some containers. */
     public static final String ANONYMOUS_VOLUMES = "io.stackctl.anonymous-volumes";
 
     /** The generation of the anonymous volumes of a plain service's container. It is the first if the label is absent. */
     public static final String VOLUME_GENERATION = "io.stackctl.volume-generation";
-
-    public static final String NEW_VOLUMES = "new";
 
     /** The label value for a container that mounts the anonymous volumes of the container that it replaces, by name. */
     public static final String INHERITED_VOLUMES = "inherited";

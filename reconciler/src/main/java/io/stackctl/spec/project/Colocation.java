@@ -5,8 +5,8 @@ import io.stackctl.spec.DockerSocket;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.Namespace;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.SystemPaths;
 import java.util.Collection;
-import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -20,21 +20,6 @@ import java.util.stream.Stream;
 public final class Colocation {
     /** The service label. Its value is a comma-separated list of names within the stack. */
     public static final String LABEL = "io.stackctl.colocate";
-
-    /**
-     * Host paths that do not tie a service to a node, because they describe whichever node reads them, or are the same
-     * on all nodes.
-     */
-    private static final List<String> NODE_INDEPENDENT_PATHS = List.of(
-            "/etc/localtime",
-            "/etc/timezone",
-            "/etc/machine-id",
-            "/etc/ssl/certs",
-            "/lib/modules",
-            "/proc",
-            "/sys",
-            "/usr/share/zoneinfo",
-            "/var/lib/docker/containers");
 
     /** The parsed {@link #LABEL}. Names are split on demand, because scheduling mostly needs only the kind. */
     private record Setting(Kind kind, String text) {
@@ -101,8 +86,7 @@ public final class Colocation {
                 .filter(source -> source.startsWith("/") && !DockerSocket.isEnginePath(source))
                 .map(AnonymousVolumes::normalizePath)
                 .filter(clean -> !(clean.equals("/") && mount.readOnly()))
-                .filter(clean ->
-                        NODE_INDEPENDENT_PATHS.stream().noneMatch(common -> (clean + "/").startsWith(common + "/")));
+                .filter(clean -> SystemPaths.kind(clean) != SystemPaths.Kind.SYSTEM);
     }
 
     private static String bindMountSource(MountSpec.Driver driver) {

@@ -88,6 +88,8 @@ public final class ChangeCodec {
             case Change.RemoveBackupRepository(var name) -> message.setRemoveBackupRepository(name);
             case Change.PutBackupStatus(var status) -> message.setPutBackupStatus(BackupCodec.toMessage(status));
             case Change.RemoveBackupStatus(var key) -> message.setRemoveBackupStatus(key);
+            case Change.PutReplicaFiles(var files) -> message.setPutReplicaFiles(ReplicaFilesCodec.toMessage(files));
+            case Change.RemoveReplicaFiles(var key) -> message.setRemoveReplicaFiles(key);
             case Change.PutAcceptedCommand(var command) ->
                 message.setPutAcceptedCommand(CommandOrderCodec.toMessage(command));
             case Change.RemoveAcceptedCommand(var key) -> message.setRemoveAcceptedCommand(key);
@@ -144,6 +146,8 @@ public final class ChangeCodec {
             case REMOVE_BACKUP_REPOSITORY -> new Change.RemoveBackupRepository(message.getRemoveBackupRepository());
             case PUT_BACKUP_STATUS -> new Change.PutBackupStatus(BackupCodec.read(message.getPutBackupStatus()));
             case REMOVE_BACKUP_STATUS -> new Change.RemoveBackupStatus(message.getRemoveBackupStatus());
+            case PUT_REPLICA_FILES -> new Change.PutReplicaFiles(ReplicaFilesCodec.read(message.getPutReplicaFiles()));
+            case REMOVE_REPLICA_FILES -> new Change.RemoveReplicaFiles(message.getRemoveReplicaFiles());
             case PUT_ACCEPTED_COMMAND ->
                 new Change.PutAcceptedCommand(CommandOrderCodec.read(message.getPutAcceptedCommand()));
             case REMOVE_ACCEPTED_COMMAND -> new Change.RemoveAcceptedCommand(message.getRemoveAcceptedCommand());

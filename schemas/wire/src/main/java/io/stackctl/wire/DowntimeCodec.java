@@ -25,6 +25,7 @@ public final class DowntimeCodec {
                 .setNetwork(outage.network().orElse(""))
                 .setSuccessor(outage.successor().orElse(""))
                 .setRemedy(outage.remedy().map(Outage.Remedy::text).orElse(""))
+                .setStorage(outage.storage().orElse(""))
                 .build();
     }
 
@@ -41,7 +42,8 @@ public final class DowntimeCodec {
                 message.getAddressesList(),
                 Decoding.when(!message.getNetwork().isEmpty(), message.getNetwork()),
                 Decoding.when(!message.getSuccessor().isEmpty(), message.getSuccessor()),
-                find(Outage.Remedy.values(), Outage.Remedy::text, message.getRemedy()));
+                find(Outage.Remedy.values(), Outage.Remedy::text, message.getRemedy()),
+                Decoding.when(!message.getStorage().isEmpty(), message.getStorage()));
     }
 
     private static <T> Optional<T> find(T[] constants, Function<T, String> text, String wanted) {

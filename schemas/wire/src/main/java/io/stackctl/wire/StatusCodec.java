@@ -2,6 +2,7 @@ package io.stackctl.wire;
 
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Status;
+import io.stackctl.cluster.Unwritten;
 import io.stackctl.cluster.reason.ForeignWriter;
 import io.stackctl.cluster.reason.HealthResults;
 import io.stackctl.cluster.reason.ListeningPorts;
@@ -13,13 +14,19 @@ import io.stackctl.wire.proto.PhaseMessage;
 import io.stackctl.wire.proto.StatusMessage;
 import io.stackctl.wire.proto.TaskActivityMessage;
 import io.stackctl.wire.proto.TaskWarningMessage;
+import io.stackctl.wire.proto.UnwrittenMessage;
+import io.stackctl.wire.proto.UnwrittenMountMessage;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /** Converts the task statuses that agents report to and from messages. */
 public final class StatusCodec {
     private static final EnumTable<Phase, PhaseMessage> PHASE = EnumTable.of(Phase.class, PhaseMessage.class, "PHASE_");
+    private static final EnumTable<Unwritten, UnwrittenMessage> UNWRITTEN =
+            EnumTable.of(Unwritten.class, UnwrittenMessage.class, "UNWRITTEN_");
 
     private StatusCodec() {}
 
@@ -61,6 +68,9 @@ public final class StatusCodec {
         if (status.held() != impliesHold(status.phase(), status.ports())) {
             message.setHeld(status.held());
         }
+        status.unwritten()
+                .forEach((path, seen) ->
+                        message.addUnwrittenBuilder().setPath(path).setObservation(UNWRITTEN.toMessage(seen)));
         status.exitCode().ifPresent(message::setExitCode);
         status.container().ifPresent(message::setContainer);
         status.runningSince().map(Scalars::toMessage).ifPresent(message::setRunningSince);
@@ -131,11 +141,20 @@ public final class StatusCodec {
                 warnings(message),
                 Pairs.fromMessages(message.getAnonymousVolumesList()),
                 Pairs.fromMessages(message.getWrittenStorageList()),
+                unwritten(message),
                 ports,
                 HealthResults.of(
                         Decoding.when(message.hasFailedCheck(), message.getFailedCheck()), message.getPassedCheck()),
                 message.hasHeld() ? message.getHeld() : impliesHold(phase, ports),
                 IntStream.range(0, message.getWarningsCount()).anyMatch(index -> marksIgnoredFailure(message, index)));
+    }
+
+    private static SortedMap<String, Unwritten> unwritten(StatusMessage message) throws DecodeException {
+        var mounts = new TreeMap<String, Unwritten>();
+        for (UnwrittenMountMessage mount : message.getUnwrittenList()) {
+            mounts.put(mount.getPath(), UNWRITTEN.fromMessage(mount.getObservation()));
+        }
+        return mounts;
     }
 
     /** This is the only way in which formats before 14 express a hold. */

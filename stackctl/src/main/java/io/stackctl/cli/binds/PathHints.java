@@ -1,5 +1,6 @@
 package io.stackctl.cli.binds;
 
+import io.stackctl.spec.SystemPaths;
 import io.stackctl.spec.project.Placeholders;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -10,11 +11,7 @@ import java.util.regex.Pattern;
 
 /** Recognizes the conventional names of system paths, configuration and data. */
 final class PathHints {
-    private static final Pattern SYSTEM = Pattern.compile(
-            "/|/(etc|usr|var|var/lib|home|mnt|media)"
-                    + "|/(proc|sys|dev|run|tmp|boot|bin|sbin|lib|lib64|var/(run|log|tmp|lib/(docker|containerd|dbus))"
-                    + "|usr/(bin|sbin|lib|lib64|src|local/bin|share/(zoneinfo|fonts|ca-certificates))"
-                    + "|etc/(localtime|timezone|hosts|hostname|passwd|group|shadow|machine-id|os-release|ssl|pki|docker))(/.*)?");
+
     private static final Pattern FILE =
             Pattern.compile("(?i)[^.].*\\.(conf|cnf|cfg|ini|ya?ml|json|toml|xml|properties|env|sql|sh|py|js|php|html"
                     + "|txt|pem|crt|key|template|sock|log|sqlite3?)|\\.env(\\..*)?|Caddyfile|Dockerfile");
@@ -36,7 +33,7 @@ final class PathHints {
 
     /** Whether this is a system path, such as /proc, that a task can use on whichever node it runs. */
     static boolean isSystem(Path path) {
-        return SYSTEM.matcher(path.toString()).matches();
+        return SystemPaths.belongsToHost(path.toString());
     }
 
     static boolean isNamedLikeFile(Path path) {

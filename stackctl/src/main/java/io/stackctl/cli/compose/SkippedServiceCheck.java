@@ -1,6 +1,7 @@
 package io.stackctl.cli.compose;
 
 import io.stackctl.cluster.Slot;
+import io.stackctl.mount.Mounts;
 import io.stackctl.spec.FileReference;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.MountSpec;
@@ -108,7 +109,7 @@ public record SkippedServiceCheck(StackSpec files, List<ServiceSpec> deployed) {
         }
         for (MountSpec mount : spec.container().mounts()) {
             String target = mount.target().replaceAll("/+$", "");
-            WrittenStorage.of(spec, mount, new Slot.Replica(1))
+            WrittenStorage.of(spec, Mounts.of(spec, mount), new Slot.Replica(1))
                     .ifPresent(storage -> writes.add(new Write(storage, target)));
         }
         return writes;

@@ -8,7 +8,6 @@ import io.stackctl.node.docker.Labels;
 import io.stackctl.node.docker.LocalImage;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.spec.AnonymousVolumes;
-import io.stackctl.spec.Immutable;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.SlotVolumeNames;
 import io.stackctl.view.TaskAssignment;
@@ -20,7 +19,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** Chooses the engine volumes that store the anonymous volumes of a container that is about to be created. */
+/** Names the anonymous volumes of a project's container that is about to be created, and brings in the data of its plain predecessor. */
 final class AnonymousMounts {
     private final TaskRunnerContext context;
     private final TaskAssignment task;
@@ -63,12 +62,7 @@ final class AnonymousMounts {
             return container;
         }
         int generation = AnonymousVolumes.generation(task.spec());
-        if (generation == 0) {
-            Optional<SlotVolumes> slot = SlotVolumes.of(context, task);
-            return slot.isPresent()
-                    ? new PlainMounts(slot.get(), task).apply(container)
-                    : inheritLegacyVolumes(container);
-        }
+
         var engine = context.runtime().volumes();
         if (generation == AnonymousVolumes.FIRST_GENERATION && engine.isPresent()) {
             for (var mount : container.mounts()) {
@@ -94,7 +88,7 @@ final class AnonymousMounts {
         var previous = predecessors().stream()
                 .flatMap(container ->
                         Optional.ofNullable(container.anonymousVolumes().get(path)).stream())
-                .filter(old -> AnonymousVolumes.isEngineName(old) || SlotVolumeNames.isRenewed(old))
+                .filter(SlotVolumeNames::isFormer)
                 .findFirst();
         var source = previous.isPresent() ? engine.find(previous.get()) : Optional.<EngineVolumes.Volume>empty();
         if (source.isEmpty()) {
@@ -112,43 +106,6 @@ final class AnonymousMounts {
                     "cannot move the data at " + path + " from anonymous volume " + previous.orElseThrow()
                             + " to volume " + name + ": " + failure.getMessage());
         }
-    }
-
-    /**
-     * Earlier versions of stackctl did not record which services belong to a project, whose anonymous volumes must
-     * persist. So if such a version created the slot's container, its replacements reuse its anonymous volumes until
-     * the service changes.
-     */
-    private ContainerDefinition inheritLegacyVolumes(ContainerDefinition container) throws RuntimeFailure {
-        var version = Optional.of(Long.toString(task.version().value()));
-        var previous = predecessors().stream()
-                .findFirst()
-                .filter(last -> !task.spec().mode().job()
-                        && last.label(Labels.VERSION).equals(version)
-                        && !last.label(Labels.ANONYMOUS_VOLUMES).equals(Optional.of(Labels.NEW_VOLUMES)));
-        if (previous.isEmpty()) {
-            return container.withLabel(Labels.ANONYMOUS_VOLUMES, Labels.NEW_VOLUMES);
-        }
-        var mounts = new ArrayList<>(container.mounts());
-        previous.get().anonymousVolumes().forEach((path, name) -> {
-            if (paths.contains(path)) {
-                boolean readOnly = mounts.stream().anyMatch(mount -> hasTarget(mount, path) && mount.readOnly());
-                mounts.removeIf(mount -> hasTarget(mount, path));
-                mounts.add(new MountSpec.Volume(
-                        Optional.of(name),
-                        path,
-                        readOnly,
-                        false,
-                        Optional.empty(),
-                        Immutable.emptyMap(),
-                        Optional.empty()));
-            }
-        });
-        return container.withMounts(mounts).withLabel(Labels.ANONYMOUS_VOLUMES, Labels.INHERITED_VOLUMES);
-    }
-
-    private static boolean hasTarget(MountSpec mount, String path) {
-        return AnonymousVolumes.normalizePath(mount.target()).equals(path);
     }
 
     /** The slot's other containers that have run: a running one first, then the newest. */

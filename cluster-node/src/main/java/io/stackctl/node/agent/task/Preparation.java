@@ -10,7 +10,6 @@ import io.stackctl.node.docker.RuntimeFailure.Kind;
 import io.stackctl.node.docker.image.Images;
 import io.stackctl.node.docker.mount.SecretFiles;
 import io.stackctl.node.docker.mount.SecretFiles.PlacementResult;
-import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.ContainerSpec;
 import io.stackctl.spec.ContainerSpec.PullPolicy;
 import io.stackctl.spec.MountSpec;
@@ -21,7 +20,6 @@ import io.stackctl.spec.project.SharedNamespaces;
 import io.stackctl.view.AssignedFile;
 import io.stackctl.view.NetworkAssignment;
 import io.stackctl.view.TaskAssignment;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -31,14 +29,13 @@ import java.util.stream.Stream;
 
 /** Prepares a task's networks, image and files, and creates its container. Every step is idempotent. */
 final class Preparation {
-    private static final Duration WITHDRAWAL_TIMEOUT = Duration.ofSeconds(30);
 
     private final TaskRunnerContext context;
     private final Runnable signal;
     private final PreStartHooks hooks;
+    private final AnonymousStorage storage;
     private Optional<Images.Pull> pull = Optional.empty();
     private boolean pulled;
-    private Optional<Duration> waitingForDataSince = Optional.empty();
 
     private final Map<String, Images.Pull> downloads = new HashMap<>();
     /**
@@ -48,8 +45,9 @@ final class Preparation {
     private boolean refreshing;
 
     /** {@code signal} is called when a wait ends. */
-    Preparation(TaskRunnerContext context, Runnable signal) {
+    Preparation(TaskRunnerContext context, AnonymousStorage storage, Runnable signal) {
         this.context = context;
+        this.storage = storage;
         this.signal = signal;
         this.hooks = new PreStartHooks(context, signal);
     }
@@ -63,9 +61,6 @@ final class Preparation {
 
         /** The container can be created only once the tasks whose namespaces it joins are running. */
         record WaitingForNamespaces() implements Progress {}
-
-        /** The task that this one replaces still runs on its data. */
-        record WaitingForWriter(String path) implements Progress {}
     }
 
     Progress step(TaskAssignment task, StartQueue queue) throws RuntimeFailure, InterruptedException {
@@ -101,10 +96,7 @@ final class Preparation {
         if (waitsForRunningState || modes.isEmpty()) {
             return new Progress.WaitingForNamespaces();
         }
-        Optional<String> pathInUse = pathInUse(task);
-        if (pathInUse.isPresent()) {
-            return new Progress.WaitingForWriter(pathInUse.get());
-        }
+
         Optional<FileBind> sharedResolvConf = sharedResolvConf(task);
         Optional<String> resolvConf =
                 sharedResolvConf.isPresent() || mountsResolvConf(task) ? Optional.empty() : resolvConf(task, networks);
@@ -137,22 +129,6 @@ final class Preparation {
                 }
             }
         };
-    }
-
-    /**
-     * A start-first task cannot have the data of a task that still runs. The managers withdraw it as soon as they learn of
-     * that data. Older managers never do, so it then starts on a new volume, and the data is kept as a displaced copy.
-     */
-    private Optional<String> pathInUse(TaskAssignment task) throws RuntimeFailure {
-        Optional<SlotVolumes> slot = SlotVolumes.of(context, task);
-        Optional<String> path = slot.isPresent() ? new PlainMounts(slot.get(), task).pathInUse() : Optional.empty();
-        if (path.isEmpty() || AnonymousVolumes.dataPaths(task.spec()).contains(path.get())) {
-            return path;
-        }
-        Duration now = context.leases().now();
-        Duration since = waitingForDataSince.orElse(now);
-        waitingForDataSince = Optional.of(since);
-        return path.filter(_ -> now.minus(since).compareTo(WITHDRAWAL_TIMEOUT) < 0);
     }
 
     private static boolean mountsResolvConf(TaskAssignment task) {
@@ -282,9 +258,11 @@ final class Preparation {
             Map<SharedNamespaces.Kind, String> modes)
             throws RuntimeFailure {
         var anonymous = new AnonymousMounts(context, task);
-        var definition = anonymous.inherit(context.sockets()
-                .redirect(ContainerDefinitions.of(anonymous.task(), context.owner(), networks, binds, template)
-                        .withSharedNamespaces(modes)));
+        var definition = anonymous.inherit(storage.beforeCreation(
+                task,
+                context.sockets()
+                        .redirect(ContainerDefinitions.of(anonymous.task(), context.owner(), networks, binds, template)
+                                .withSharedNamespaces(modes))));
         var problem = MountRules.problem(definition.mounts());
         if (problem.isPresent()) {
             throw new RuntimeFailure(Kind.REFUSED, problem.get());

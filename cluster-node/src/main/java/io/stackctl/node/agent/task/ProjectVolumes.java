@@ -1,17 +1,23 @@
 package io.stackctl.node.agent.task;
 
 import io.stackctl.cluster.TaskKey;
+import io.stackctl.mount.Mount;
+import io.stackctl.mount.Mounts;
 import io.stackctl.node.agent.volume.CopyImport;
 import io.stackctl.node.agent.volume.FileSync;
+import io.stackctl.node.agent.volume.MountContents;
 import io.stackctl.node.agent.volume.PinnedFile;
+import io.stackctl.node.agent.volume.ProjectFiles;
 import io.stackctl.node.agent.volume.ProjectSync;
 import io.stackctl.node.agent.volume.VolumeDirectory;
 import io.stackctl.node.agent.volume.VolumeWriter;
 import io.stackctl.node.docker.ApiVersion;
 import io.stackctl.node.docker.ContainerDefinition;
+import io.stackctl.node.docker.EngineVolumes;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.docker.RuntimeFailure.Kind;
 import io.stackctl.spec.MountSpec;
+import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.archive.ArchiveConfigs;
 import io.stackctl.spec.archive.InvalidArchive;
 import io.stackctl.spec.archive.Manifest;
@@ -22,6 +28,7 @@ import io.stackctl.view.TaskAssignment;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -29,6 +36,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Keeps the project's files in the volumes that replace bind-mounted directories. A volume gets the files of a task's
@@ -101,6 +109,51 @@ final class ProjectVolumes {
             }
         }
         return warnings;
+    }
+
+    /** Compares a volume with the project's files, while no task puts others there. */
+    synchronized MountContents compare(Path volume, Set<String> mountPoints) throws IOException {
+        return ProjectFiles.compare(volume, mountPoints);
+    }
+
+    /**
+     * The path at which a running task of the replica has written the project's files, if this task starts beside it only because
+     * the managers took them for unwritten.
+     */
+    Optional<String> pathInUse(TaskRunnerContext context, TaskAssignment task) throws RuntimeFailure {
+        ServiceSpec spec = task.spec();
+        List<TaskAssignment> others;
+        synchronized (running) {
+            others = running.values().stream()
+                    .filter(other -> isSameSlot(task, other) && !other.key().equals(task.key()))
+                    .toList();
+        }
+        if (others.isEmpty()
+                || running.containsKey(task.key())
+                || !spec.update().orderUnset()
+                || !spec.rollback().orderUnset()) {
+            return Optional.empty();
+        }
+        for (Mount mount : Mounts.of(spec)) {
+            boolean exclusive = mount.place() == Mount.Place.PROJECT
+                    && mount.writesData()
+                    && !mount.concurrent()
+                    && others.stream()
+                            .flatMap(other -> Mounts.of(other.spec()).stream())
+                            .anyMatch(own -> own.place() == Mount.Place.PROJECT && own.hasSameFilesAs(mount));
+            Optional<EngineVolumes.Volume> volume =
+                    exclusive ? context.runtime().volumes().orElseThrow().find(mount.source()) : Optional.empty();
+            try {
+                if (volume.isPresent()
+                        && compare(VolumeDirectory.of(volume.get()).path(), MountPoints.below(task, mount.target()))
+                                == MountContents.WRITTEN) {
+                    return Optional.of(mount.target());
+                }
+            } catch (IOException _) {
+                return Optional.of(mount.target());
+            }
+        }
+        return Optional.empty();
     }
 
     void markRunning(TaskAssignment task) {

@@ -2,10 +2,10 @@ package io.stackctl.node.agent.task;
 
 import io.stackctl.node.agent.thread.Threads;
 import io.stackctl.node.docker.ContainerRuntime.ContainerSummary;
+import io.stackctl.node.docker.ContainerState;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.limits.AgentLimits;
 import io.stackctl.node.limits.Limits;
-import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.wire.retry.Deadline;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -167,14 +167,13 @@ public final class Sweeper implements AutoCloseable {
 
     /** The task may have been stopped while this node was away, and its data must outlast that. */
     private void keepAnonymousVolumes(ContainerSummary orphan) throws RuntimeFailure {
-        if (context.runtime().volumes().isPresent()
-                && orphan.writableMounts().stream().anyMatch(AnonymousVolumes::isEngineName)) {
-            Optional<SlotVolumes> slot = context.runtime()
-                    .inspect(orphan.container())
-                    .flatMap(container -> SlotVolumes.of(context, container));
-            if (slot.isPresent()) {
-                var _ = slot.get().settle(Optional.empty());
-            }
+        boolean hasVolumes = context.runtime().volumes().isPresent()
+                && orphan.writableMounts().stream().anyMatch(source -> !source.startsWith("/"));
+        Optional<ContainerState> container =
+                hasVolumes ? context.runtime().inspect(orphan.container()) : Optional.empty();
+        Optional<SlotVolumes> slot = container.flatMap(found -> SlotVolumes.of(context, found));
+        if (slot.isPresent()) {
+            new AnonymousStorage(context).beforeRemoval(slot.get(), container.orElseThrow());
         }
     }
 

@@ -1,13 +1,13 @@
 package io.stackctl.node.agent.task;
 
 import io.stackctl.cluster.Slot;
-import io.stackctl.spec.MountSpec;
+import io.stackctl.mount.Mount;
+import io.stackctl.mount.Mounts;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.archive.ArchiveConfigs;
 import io.stackctl.storage.WrittenStorage;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /*
@@ -18,9 +18,6 @@ import java.util.stream.Stream;
 
 /** Decides whether a task may end although its container cannot be stopped. */
 public final class TaskAbandonment {
-    /** Paths that hold no data, although services commonly bind them without {@code :ro}. */
-    private static final Pattern DATALESS_PATHS =
-            Pattern.compile("/(proc|sys)(/.*)?|/(var/)?run/.*\\.sock|/etc/(localtime|timezone)");
 
     private TaskAbandonment() {}
 
@@ -33,11 +30,11 @@ public final class TaskAbandonment {
         var spec = service.container();
         var written = Stream.of(
                 WrittenStorage.of(service, slot).stream().map(WrittenStorage::description),
-                spec.mounts().stream()
-                        .flatMap(mount -> mount instanceof MountSpec.Bind bind && !bind.readOnly()
-                                ? Stream.of(bind.source())
-                                : Stream.<String>empty())
-                        .filter(DATALESS_PATHS.asMatchPredicate().negate()),
+                Mounts.of(service).stream()
+                        .filter(mount -> mount.isShareable()
+                                && !mount.source().isEmpty()
+                                && !mount.source().endsWith(".sock"))
+                        .map(Mount::source),
                 anonymousVolumes.stream().map(path -> "the volume at " + path),
                 spec.access().devices().stream()
                         .filter(device -> device.permissions().contains("w"))

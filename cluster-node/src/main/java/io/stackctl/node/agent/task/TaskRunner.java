@@ -51,7 +51,8 @@ public final class TaskRunner implements Runnable {
     private final TaskHooks hooks;
     private final TaskVolumes volumes;
     private final ForeignWriterWatch foreignWriters;
-    private final WrittenStorageWatch storage;
+    private final AnonymousStorage anonymous;
+    private final StorageWatch storage;
     private final ManualStop manualStop;
     private final NamespaceRejoin rejoin;
     private final TraefikRoute traefikRoute = new TraefikRoute();
@@ -78,7 +79,8 @@ public final class TaskRunner implements Runnable {
         this.newOnNode = newOnNode;
         this.mayBeRunning = !newOnNode;
         this.inbox = new Inbox(instructions);
-        this.preparation = new Preparation(context, inbox::signal);
+        this.anonymous = new AnonymousStorage(context);
+        this.preparation = new Preparation(context, anonymous, inbox::signal);
         this.outage = new EngineOutage(context.processes(), context.leases().clock(), newOnNode);
         this.manualStop = new ManualStop(context.files().stopRecord(key.task().value()));
         this.taskContainer = new TaskContainer(context, recorded.flatMap(Status::container), manualStop);
@@ -90,7 +92,7 @@ public final class TaskRunner implements Runnable {
         this.queue = new StartQueue(context, inbox, tracker);
         this.volumes = new TaskVolumes(context, tracker);
         this.foreignWriters = new ForeignWriterWatch(tracker);
-        this.storage = new WrittenStorageWatch(context);
+        this.storage = new StorageWatch(context, anonymous);
         this.retries = new EngineRetries(context, tracker, taskContainer.stopper(), outage);
         this.runningCheck = new RunningContainerCheck(context, inbox, tracker, taskContainer, hooks, retries);
     }
@@ -152,6 +154,8 @@ public final class TaskRunner implements Runnable {
             runUntilRemoved();
         } catch (InterruptedException _) {
             // The daemon is stopping. The container keeps running.
+        } finally {
+            storage.close();
         }
     }
 
@@ -171,11 +175,12 @@ public final class TaskRunner implements Runnable {
 
     /** Looks for new data and for foreign writers while it waits, because no event about them reaches this runner. */
     private Instructions awaitStep(Optional<Duration> timeout) throws InterruptedException {
-        Duration interval = storage.isWatching() ? WrittenStorageWatch.INTERVAL : ForeignWriterWatch.INTERVAL;
         Optional<Duration> left = timeout;
-        while (pollStorage()
-                && left.map(time -> time.compareTo(interval) > 0).orElse(true)
-                && !inbox.awaitSignal(interval)) {
+        while (pollStorage()) {
+            Duration interval = storage.interval().orElse(ForeignWriterWatch.INTERVAL);
+            if (left.filter(time -> time.compareTo(interval) <= 0).isPresent() || inbox.awaitSignal(interval)) {
+                break;
+            }
             left = left.map(time -> time.minus(interval));
         }
         return inbox.await(left);
@@ -186,7 +191,7 @@ public final class TaskRunner implements Runnable {
         if (storage.poll()) {
             report(tracker.status());
         }
-        return pollForeignWriters() || storage.isWatching();
+        return pollForeignWriters() || storage.interval().isPresent();
     }
 
     private boolean pollForeignWriters() {
@@ -291,10 +296,7 @@ public final class TaskRunner implements Runnable {
         scope.run();
         return switch (preparation.step(task, queue)) {
             case Preparation.Progress.WaitingForNamespaces _ -> awaitNamespaceOwners(instructions);
-            case Preparation.Progress.WaitingForWriter(String path) -> {
-                tracker.setWaiting("waiting for the previous task, which still uses the data at " + path);
-                yield POLL_FOR_VOLUME;
-            }
+
             case Preparation.Progress.Waiting(String message) -> waitWithMessage(message);
             case Preparation.Progress.Done(Created created) -> {
                 scope.run();
@@ -373,11 +375,7 @@ public final class TaskRunner implements Runnable {
                 if (ProjectLifecycle.applies(instructions.assignment().spec())) {
                     manualStop.forget();
                 }
-                NextStep next = runningCheck.run(instructions.assignment(), container);
-                if (tracker.phase() == Phase.RUNNING) {
-                    storage.markServed(tracker.status().health().passed());
-                }
-                yield next;
+                yield runningCheck.run(instructions.assignment(), container);
             }
             case EXITED, DEAD -> handleExit(instructions.assignment(), container);
         };
@@ -436,12 +434,21 @@ public final class TaskRunner implements Runnable {
             inbox.setWakeOnEveryDesiredState(true);
             return waitWithMessage("waiting for the project's files");
         }
-        if (!volumes.prepareAnonymousVolumes(task, container)) {
+        Optional<String> inUse = anonymous.pathInUse(task, container);
+        inUse = inUse.isPresent() ? inUse : context.contents().volumes().pathInUse(context, task);
+        if (inUse.isPresent()) {
+            // The managers withdraw this task once the other one has reported its data.
+            context.volumes().suspectWrites();
+            tracker.setWaiting("waiting for the previous task, which still uses the data at " + inUse.get());
+            return POLL_FOR_VOLUME;
+        }
+        if (!anonymous.beforeStart(task, container)) {
             context.runtime().remove(container.container());
             return NextStep.NOW;
         }
         volumes.warnOfOtherWriters(task);
         writeProjectFiles(task);
+        storage.beforeStart();
         Optional<String> hookWait = hooks.beforeStart(task, container);
         if (hookWait.isPresent()) {
             return waitWithMessage(hookWait.get());
@@ -512,7 +519,7 @@ public final class TaskRunner implements Runnable {
         }
         Optional<ContainerState> container = inspect(instructions);
         if (container.isPresent()) {
-            volumes.removeContainer(instructions.assignment(), container.get());
+            anonymous.removeContainer(instructions.assignment(), container.get());
         }
         hooks.cancel(instructions.assignment());
         context.files().remove(key.task().value());
@@ -545,16 +552,14 @@ public final class TaskRunner implements Runnable {
     }
 
     private void report(Status status) {
-        if (status.phase() == Phase.FAILED) {
-            storage.markFailed(inbox.instructions().assignment());
-        }
+        TaskAssignment task = inbox.instructions().assignment();
         if (status.phase().terminal()) {
-            storage.end(inbox.instructions().assignment());
+            storage.end(task, status);
             context.images().release(key);
             attached.ifPresent(start -> start.taskEnded(status.error()));
         }
         if (!inbox.instructions().deleted()) {
-            context.reporter().report(key, status.withWrittenStorage(storage.written()));
+            context.reporter().report(key, storage.describe(task, status));
         }
         mayBeRunning = status.phase().started();
         traefikRoute.update(status);

@@ -1,16 +1,12 @@
 package io.stackctl.node.agent.task;
 
 import io.stackctl.cluster.reason.TaskError;
-import io.stackctl.node.docker.ContainerState;
 import io.stackctl.node.docker.EngineVolumes;
 import io.stackctl.node.docker.RuntimeFailure;
-import io.stackctl.spec.AnonymousVolumes;
-import io.stackctl.spec.SlotVolumeNames;
 import io.stackctl.view.TaskAssignment;
 import io.stackctl.volume.VolumeCondition;
 import io.stackctl.volume.VolumeMount;
 import io.stackctl.volume.VolumeNames;
-import java.io.IOException;
 import java.util.Optional;
 
 /** Guards the data in a task's volumes when its container is created, started and removed. */
@@ -49,51 +45,5 @@ record TaskVolumes(TaskRunnerContext context, TaskStatusTracker tracker) {
     /** Called when the task's container starts, and when a restarted daemon finds that it has already started. */
     void recordUse(TaskAssignment task) {
         VolumeNames.nonDisposable(task.spec(), task.slot()).forEach(context.volumes()::remember);
-    }
-
-    /**
-     * Readies the anonymous volumes of a plain service's container. Returns false if the container must be created again,
-     * because it would share one with a task that still runs.
-     */
-    boolean prepareAnonymousVolumes(TaskAssignment task, ContainerState container) throws RuntimeFailure {
-        SlotVolumes slot = SlotVolumes.of(context, task).orElse(null);
-        if (slot == null || container.anonymousVolumes().isEmpty()) {
-            return true;
-        }
-        synchronized (slot.lock()) {
-            for (ContainerState other : slot.containers()) {
-                if (other.condition() == ContainerState.Condition.RUNNING
-                        && PlainMounts.conflicts(container.anonymousVolumes(), other)) {
-                    return false;
-                }
-            }
-            var _ = slot.settle(Optional.of(task));
-            for (var mount : container.anonymousVolumes().entrySet()) {
-                try {
-                    if (SlotVolumeNames.isRenewed(mount.getValue())) {
-                        RenewedVolumes.beforeStart(slot, mount.getKey(), mount.getValue())
-                                .ifPresent(message -> tracker.setWarning(message, true));
-                    }
-                } catch (IOException failure) {
-                    throw new RuntimeFailure(
-                            RuntimeFailure.Kind.BROKEN,
-                            "cannot renew the anonymous volume at " + mount.getKey() + ": " + failure.getMessage());
-                }
-            }
-        }
-        return true;
-    }
-
-    /** Removes the task's container, but keeps what a plain service's task has written to its anonymous volumes. */
-    void removeContainer(TaskAssignment task, ContainerState container) throws RuntimeFailure {
-        Optional<SlotVolumes> slot = SlotVolumes.of(context, task);
-        if (slot.isPresent()
-                && container.anonymousVolumes().values().stream().anyMatch(AnonymousVolumes::isEngineName)) {
-            var _ = slot.get().settle(Optional.of(task));
-        }
-        context.runtime().remove(container.container());
-        if (slot.isPresent()) {
-            slot.get().removeUnused(container, task.spec());
-        }
     }
 }

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,6 +41,7 @@ public final class UsedVolumes {
 
     private final Optional<Path> directory;
     private final Optional<EngineVolumes> engine;
+    private final AtomicLong suspicions = new AtomicLong();
 
     public UsedVolumes(Path directory, Optional<EngineVolumes> engine) {
         this(Optional.of(directory), engine);
@@ -134,6 +136,16 @@ public final class UsedVolumes {
         Path pin = data.path().resolveSibling(PIN);
         return Files.isSymbolicLink(pin)
                 && !Files.readSymbolicLink(pin).toString().equals(Long.toHexString(identity));
+    }
+
+    /** Asks the running tasks to examine their volumes completely, because a task that is about to start has found data in one. */
+    public void suspectWrites() {
+        suspicions.incrementAndGet();
+    }
+
+    /** Changes with each {@link #suspectWrites}. */
+    public long suspicions() {
+        return suspicions.get();
     }
 
     /** Makes the volumes readable through {@link #offlineEngine}. */

@@ -8,7 +8,6 @@ import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
 import java.time.Instant;
@@ -36,10 +35,15 @@ public record VolumeDirectory(Path path) {
 
     /** Returns the path through which this process can access a directory on the engine's host. */
     public static Path locate(String directory) throws IOException {
+        return locate(directory, Files::isDirectory);
+    }
+
+    /** Like {@link #locate(String)}, for any kind of file that passes the test. */
+    public static Path locate(String directory, Predicate<Path> exists) throws IOException {
         if (directory.startsWith("/")) {
             for (var root : List.of("", HOST_ROOT)) {
                 var path = Path.of(root + directory);
-                if (Files.isDirectory(path)) {
+                if (exists.test(path)) {
                     return path;
                 }
             }
@@ -60,32 +64,27 @@ public record VolumeDirectory(Path path) {
     }
 
     /**
-     * Renames this directory to replace the directory of {@code target}, an empty and unused volume, and leaves an
-     * empty directory at the old path. A running container keeps writing to the moved directory. A repeated call does
-     * nothing, because a second move would replace the moved directory.
+     * Exchanges this directory with that of {@code target}, an empty and unused volume. A running container keeps writing to the
+     * moved directory. Once it has files, the target is no longer empty, which keeps a caller from repeating this.
      */
     public void moveTo(VolumeDirectory target) throws IOException {
-        if (isGivenUp()) {
-            return;
+        if (!isGivenUp()) {
+            FileSystemCalls.exchange(path, target.path);
+            target.syncParent();
+            Files.write(path.resolveSibling(MOVED), new byte[0]);
+            syncParent();
         }
-        Files.move(path, target.path, StandardCopyOption.ATOMIC_MOVE);
-        giveUp();
-        Files.createDirectory(path);
-        for (var changed : List.of(target.path, path)) {
-            try (var parent = FileChannel.open(changed.resolveSibling("."))) {
-                parent.force(true);
-            }
+    }
+
+    void syncParent() throws IOException {
+        try (var parent = FileChannel.open(path.resolveSibling("."))) {
+            parent.force(true);
         }
     }
 
     /** Whether the data has been moved, or must never be. */
     public boolean isGivenUp() {
         return Files.exists(path.resolveSibling(MOVED));
-    }
-
-    /** Keeps {@link #moveTo} from moving this directory. */
-    public void giveUp() throws IOException {
-        Files.write(path.resolveSibling(MOVED), new byte[0]);
     }
 
     /** Deletes everything in the directory. */

@@ -56,8 +56,9 @@ public final class StatusReports {
                 reported.processExited(),
                 reported.typedWarnings().stream().map(StatusReports::truncate).toList(),
                 limited(reported.anonymousVolumes()),
-                Feature.WRITTEN_STORAGE.existsIn(state.settings().format())
-                        ? limited(reported.writtenStorage())
+                limited(reported.writtenStorage()),
+                Feature.OBSERVED_STORAGE.existsIn(state.settings().format())
+                        ? limited(reported.unwritten())
                         : Immutable.emptyMap(),
                 reported.ports(),
                 reported.health()
@@ -66,10 +67,12 @@ public final class StatusReports {
                 false);
     }
 
-    private static SortedMap<String, String> limited(SortedMap<String, String> reported) {
-        var volumes = new TreeMap<String, String>();
+    private static <T> SortedMap<String, T> limited(SortedMap<String, T> reported) {
+        var volumes = new TreeMap<String, T>();
         reported.entrySet().stream()
-                .filter(volume -> volume.getKey().length() + volume.getValue().length() <= Limits.MESSAGE_LENGTH)
+                .filter(volume -> volume.getKey().length()
+                                + String.valueOf(volume.getValue()).length()
+                        <= Limits.MESSAGE_LENGTH)
                 .limit(AnonymousVolumes.MAX_IMAGE_PATHS)
                 .forEach(volume -> volumes.put(volume.getKey(), volume.getValue()));
         return volumes;

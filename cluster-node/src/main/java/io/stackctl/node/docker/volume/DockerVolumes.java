@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
@@ -188,14 +189,16 @@ public final class DockerVolumes implements EngineVolumes {
     }
 
     @Override
-    public boolean testImageContent(String image, String path, Predicate<Volume> test) throws RuntimeFailure {
+    public <T> Optional<T> examineImage(String image, String path, Function<Volume, Optional<T>> examination)
+            throws RuntimeFailure {
         // All instances use the same container name.
         synchronized (DockerVolumes.class) {
-            return testInContainer(image, path, test);
+            return examineInContainer(image, path, examination);
         }
     }
 
-    private boolean testInContainer(String image, String path, Predicate<Volume> test) throws RuntimeFailure {
+    private <T> Optional<T> examineInContainer(String image, String path, Function<Volume, Optional<T>> examination)
+            throws RuntimeFailure {
         removeContainer(IMAGE_TEST_CONTAINER);
         var body = ContainerRequest.object().put("Image", image).put("NetworkDisabled", true);
         body.putArray("Entrypoint").add("never-started");
@@ -210,10 +213,10 @@ public final class DockerVolumes implements EngineVolumes {
                     .path("Mounts")) {
                 if (AnonymousVolumes.normalizePath(mount.path("Destination").asString(""))
                         .equals(path)) {
-                    return find(mount.path("Name").asString("")).filter(test).isPresent();
+                    return find(mount.path("Name").asString("")).flatMap(examination);
                 }
             }
-            return false;
+            return Optional.empty();
         } finally {
             removeContainer(IMAGE_TEST_CONTAINER);
         }

@@ -37,7 +37,7 @@ final class FailureActionText {
             case FILE -> verb + " (failure_action)";
             case DEFAULT -> verb + " (the default)";
             case DATA ->
-                "keep the new image of %s once it has started, because it may upgrade the data; failure_action: rollback allows the old one";
+                "keep the new image of %s once it has written to the data, which it may upgrade; x-concurrent: true on the mount allows the old one";
             case RUNS_ONCE -> "do not run the old version of %s (the default for jobs and migrations)";
         };
     }
