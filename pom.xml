@@ -21,7 +21,7 @@
 
   <properties>
     <!-- The version of all modules. -->
-    <revision>2.0.0</revision>
+    <revision>3.0.0</revision>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <maven.build.timestamp.format>yyyyMMdd-HHmmss-SSS</maven.build.timestamp.format>

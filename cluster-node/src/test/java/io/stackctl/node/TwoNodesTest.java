@@ -193,7 +193,7 @@ class TwoNodesTest {
                     "test",
                     List.of(),
                     List.of(
-                            new Change.PutSettings(state.settings().withFormat(Feature.HAZARDS.format())),
+                            new Change.PutSettings(state.settings().withFormat(Feature.MINIMUM_FORMAT)),
                             new Change.PutNetwork(network),
                             new Change.PutNode(node(MANAGER).with(description, state.at()))),
                     List.of()));

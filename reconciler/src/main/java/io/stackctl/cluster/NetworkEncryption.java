@@ -19,31 +19,24 @@ public final class NetworkEncryption {
 
     /** Whether a network that is created now is encrypted. */
     public static boolean ofNew(ClusterState state, NetworkSpec spec) {
-        if (isRequested(state, spec)) {
+        if (isRequested(spec)) {
             return true;
         }
-        return followsDefault(state, spec)
+        return followsDefault(spec)
                 && PublicAddresses.areUsed(state)
                 && state.nodes().values().anyMatch(Node::encrypts)
                 && nodesWithoutWireguard(state).isEmpty()
                 && portPublisher(state).isEmpty();
     }
 
-    /** Whether the spec asks for encryption. Older managers do not read the option's value. */
-    public static boolean isRequested(ClusterState state, NetworkSpec spec) {
-        return spec.encrypted() && !(spec.declinesEncryption() && hasDefault(state));
+    /** Whether the spec asks for encryption. */
+    public static boolean isRequested(NetworkSpec spec) {
+        return spec.encrypted() && !spec.declinesEncryption();
     }
 
     /** Whether the cluster decides. The ingress network carries only the traffic of clients. */
-    public static boolean followsDefault(ClusterState state, NetworkSpec spec) {
-        return hasDefault(state)
-                && spec.spansNodes()
-                && !spec.encrypted()
-                && !spec.name().equals(NetworkSpec.INGRESS);
-    }
-
-    private static boolean hasDefault(ClusterState state) {
-        return Feature.DEFAULT_ENCRYPTION.existsIn(state.settings().format());
+    public static boolean followsDefault(NetworkSpec spec) {
+        return spec.spansNodes() && !spec.encrypted() && !spec.name().equals(NetworkSpec.INGRESS);
     }
 
     /** The nodes that an encrypted network would exclude. One that is down does not count, as it may never return. */

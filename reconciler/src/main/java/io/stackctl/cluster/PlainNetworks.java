@@ -35,7 +35,7 @@ public final class PlainNetworks {
      * the server that replaces the node does not count as the first to expose them.
      */
     public static List<Change> recordExposure(ClusterState state) {
-        if (!Feature.DEFAULT_ENCRYPTION.existsIn(state.settings().format()) || !PublicAddresses.areCrossed(state)) {
+        if (!PublicAddresses.areCrossed(state)) {
             return List.of();
         }
         return all(state)

@@ -212,7 +212,7 @@ public record Status(
 
     /**
      * Whether both differ at most in their time, their ports, health and hold, and the types of their texts. An agent that
-     * was upgraded from 1.5.0 has saved only the texts, so it may repeat a report with other types.
+     * was upgraded from 2.0.0 has saved only the texts, so it may repeat a report with other types.
      */
     boolean showsSameAs(Status other) {
         return message().equals(other.message())

@@ -276,8 +276,8 @@ public record Task(
     }
 
     /**
-     * Returns a copy with the reason, or this task if it already shows the reason's text. Format 13 does not store
-     * where a remedy starts, so comparing the reasons themselves would rewrite the task in every tick.
+     * Returns a copy with the reason, or this task if it already shows the reason's text. Formats before 14 did not store
+     * where a remedy starts, so comparing the reasons themselves would rewrite such a task.
      */
     public Task withWaitReason(WaitReason reason) {
         if (waiting().equals(Optional.of(reason.text()))) {

@@ -25,7 +25,7 @@ final class ChangeWarnings {
         var warnings = new ArrayList<>(SharedNames.warnings(draft));
         warnings.addAll(ServiceWarnings.missingRestartPolicies(draft));
         // With reported inputs, an emptied value is either a hazard or an edit of the file.
-        boolean reportsInputs = !InputRecords.reported(draft).supplied().isEmpty();
+        boolean reportsInputs = !draft.options().inputs().supplied().isEmpty();
         SettingLosses.of(draft).stream()
                 .filter(loss -> !reportsInputs
                         || !(loss instanceof SettingLoss.Variables || loss instanceof SettingLoss.MountedFile))

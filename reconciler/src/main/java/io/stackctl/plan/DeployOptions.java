@@ -35,11 +35,6 @@ public record DeployOptions(
         List<String> accepted,
         ReportedInputs inputs,
         List<String> start) {
-    /**
-     * In place of a plan's ID, accepts any plan without a {@link DataLoss} or a {@link SettingLoss}. A manager that does
-     * not know this value refuses every plan as stale, so it never applies a loss either.
-     */
-    public static final String ANY_LOSSLESS_PLAN = "any-lossless-plan";
 
     public DeployOptions {
         keep = Math.clamp(keep, 0, Limits.STACK_REVISIONS_MOST);

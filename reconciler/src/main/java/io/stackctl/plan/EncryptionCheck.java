@@ -1,7 +1,6 @@
 package io.stackctl.plan;
 
 import io.stackctl.cluster.ClusterState;
-import io.stackctl.cluster.Feature;
 import io.stackctl.cluster.Network;
 import io.stackctl.cluster.NetworkEncryption;
 import io.stackctl.cluster.Node;
@@ -55,9 +54,8 @@ final class EncryptionCheck {
 
     /** Whether the only change that needs a new network is an {@code encrypted} option that says what is already so. */
     static boolean onlyRestates(ClusterState state, Network live, NetworkSpec wanted) {
-        return Feature.DEFAULT_ENCRYPTION.existsIn(state.settings().format())
-                && wanted.encrypted()
-                && NetworkEncryption.isRequested(state, wanted) == NetworkEncryption.of(state, live)
+        return wanted.encrypted()
+                && NetworkEncryption.isRequested(wanted) == NetworkEncryption.of(state, live)
                 && SpecDiff.between(live.spec().withoutEncryptionOption(), wanted.withoutEncryptionOption())
                         .fields()
                         .stream()
@@ -68,8 +66,7 @@ final class EncryptionCheck {
     static Optional<String> warning(ClusterState state, NetworkSpec spec, Optional<Network> live) {
         boolean encrypted =
                 live.flatMap(Network::vxlan).filter(Vxlan::encrypted).isPresent();
-        if (!(encrypted || NetworkEncryption.isRequested(state, spec))
-                || state.nodes().size() < 2) {
+        if (!(encrypted || NetworkEncryption.isRequested(spec)) || state.nodes().size() < 2) {
             return Optional.empty();
         }
         if (live.flatMap(Network::vxlan).filter(vxlan -> !vxlan.encrypted()).isPresent()) {

@@ -1,6 +1,5 @@
 package io.stackctl.plan;
 
-import io.stackctl.cluster.Feature;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.release.Release;
 import io.stackctl.rollout.Migrations;
@@ -25,9 +24,7 @@ public record FailureAction(String service, Rollout.OnFailure action, Reason rea
     /** Empty if the stack has no release to return to. {@code planned} is the release that the draft would begin. */
     static List<FailureAction> of(PlanDraft draft, Release planned) {
         Optional<StackRevision> target = planned.rollbackTarget();
-        if (target.isEmpty()
-                || !Feature.UNSET_ROLLOUT_SETTINGS.existsIn(
-                        draft.state().settings().format())) {
+        if (target.isEmpty()) {
             return List.of();
         }
         return draft.planned.stream()

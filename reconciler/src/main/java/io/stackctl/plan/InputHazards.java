@@ -33,14 +33,13 @@ final class InputHazards {
 
     private InputHazards(PlanDraft draft, StackRevision current) {
         this.draft = draft;
-        this.reported = InputRecords.reported(draft);
+        this.reported = draft.options().inputs();
         this.current = current;
         this.failedRelease = failedRelease(draft);
     }
 
     static List<Hazard> of(PlanDraft draft) {
-        if (InputRecords.reported(draft).supplied().isEmpty()
-                || draft.revision().isEmpty()) {
+        if (draft.options().inputs().supplied().isEmpty() || draft.revision().isEmpty()) {
             return List.of();
         }
         var hazards = new InputHazards(draft, draft.revision().orElseThrow());

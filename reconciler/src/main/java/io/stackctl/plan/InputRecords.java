@@ -1,7 +1,6 @@
 package io.stackctl.plan;
 
 import io.stackctl.cluster.DeployInput;
-import io.stackctl.cluster.Feature;
 import io.stackctl.cluster.Limits;
 import io.stackctl.cluster.StackRevision;
 import java.util.List;
@@ -16,18 +15,11 @@ final class InputRecords {
 
     private InputRecords() {}
 
-    /** Returns the client's report, or none while the cluster's format cannot store it. */
-    static ReportedInputs reported(PlanDraft draft) {
-        return Feature.HAZARDS.existsIn(draft.state().settings().format())
-                ? draft.options().inputs()
-                : ReportedInputs.NONE;
-    }
-
     /** Services that the deploy does not report keep their record. */
     static SortedMap<String, List<DeployInput>> afterDeploy(PlanDraft draft) {
         var records = new TreeMap<String, List<DeployInput>>();
         draft.revision().ifPresent(current -> records.putAll(current.inputs()));
-        ReportedInputs reported = reported(draft);
+        ReportedInputs reported = draft.options().inputs();
         draft.spec().services().stream()
                 .map(spec -> draft.shortName(spec.name()))
                 .filter(reported::covers)

@@ -15,8 +15,7 @@ final class LeftSchedules {
 
     /** The schedules that the deploy stops. Those that another repository deploys into the stack were never in its files. */
     static List<Service> of(PlanDraft draft) {
-        if (!StoppedServices.applies(draft.state())
-                || draft.spec().services().stream().anyMatch(RunTemplates::isTemplate)) {
+        if (draft.spec().services().stream().anyMatch(RunTemplates::isTemplate)) {
             return List.of();
         }
         return Owners.services(draft.state(), draft.stackId())

@@ -21,7 +21,7 @@ public final class PlainTextHazards {
                 .filter(Change.PutNetwork.class::isInstance)
                 .map(change -> ((Change.PutNetwork) change).network())
                 .filter(network -> !before.networks().contains(network.id()))
-                .filter(network -> NetworkEncryption.followsDefault(after, network.spec())
+                .filter(network -> NetworkEncryption.followsDefault(network.spec())
                         && PublicAddresses.areCrossed(after)
                         && !NetworkEncryption.of(after, network))
                 .map(network -> cannotEncrypt(after, network.name()))

@@ -186,7 +186,7 @@ public final class PreDeployDependencies {
         var releaseStart = release.revision().at();
         return release.service(key.service())
                 .map(live -> live.stopped()
-                        ? !WaitingRevision.stoppedSince(live, releaseStart) && !StoppedServices.isHeld(state, live)
+                        ? !WaitingRevision.stoppedSince(live, releaseStart) && !live.isStoppedByUser()
                         : hasExitedTasks(live)
                                 || (isNew(release, key)
                                         && (live.version().compareTo(key.version()) < 0

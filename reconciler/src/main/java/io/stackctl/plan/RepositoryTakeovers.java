@@ -1,7 +1,6 @@
 package io.stackctl.plan;
 
 import io.stackctl.cluster.Change;
-import io.stackctl.cluster.Feature;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.SourceRepository;
 import io.stackctl.cluster.Stack;
@@ -68,8 +67,7 @@ final class RepositoryTakeovers {
 
     /** Appends the change that records the deploy's repository, unless that is unknown or recorded already. */
     static List<Change> recordedIn(List<Change> changes, PlanDraft draft) {
-        if (draft.context().checkout().remotes().isEmpty()
-                || !Feature.HAZARDS.existsIn(draft.state().settings().format())) {
+        if (draft.context().checkout().remotes().isEmpty()) {
             return changes;
         }
         Stack stack =

@@ -160,7 +160,7 @@ final class RevisionPlanner {
         }
         return requested
                 && live.stopped()
-                && (!StoppedServices.isHeld(state, live) || StoppedServices.isWhollyStopped(state, draft.stackId()));
+                && (!live.isStoppedByUser() || StoppedServices.isWhollyStopped(state, draft.stackId()));
     }
 
     /** Leaves the spec unchanged, but may start a stopped service. */

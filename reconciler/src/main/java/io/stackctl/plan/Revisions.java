@@ -2,7 +2,6 @@ package io.stackctl.plan;
 
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
-import io.stackctl.cluster.Feature;
 import io.stackctl.cluster.Limits;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
@@ -57,9 +56,7 @@ final class Revisions {
 
     /** Appends the change that records the deploy's {@link #limit}, unless the stack has that limit without it. */
     static List<Change> recordLimit(List<Change> changes, PlanDraft draft) {
-        if (!Feature.HISTORY_LIMIT.existsIn(draft.state().settings().format())) {
-            return changes;
-        }
+
         // The limit that `run` sends only keeps its own revision from displacing another.
         boolean chosen =
                 draft.options().keep() > 0 && draft.spec().services().stream().noneMatch(RunTemplates::isTemplate);

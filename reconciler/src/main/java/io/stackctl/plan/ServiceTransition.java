@@ -52,9 +52,7 @@ record ServiceTransition(
 
     /** Whether this change starts a stopped service. A change to a single service never does. */
     boolean startsStoppedService(Service live) {
-        return live.stopped()
-                && stackDeploy
-                && (!StoppedServices.isHeld(state, live) || requestedStarts.contains(live.name()));
+        return live.stopped() && stackDeploy && (!live.isStoppedByUser() || requestedStarts.contains(live.name()));
     }
 
     /** Starts the service with its current spec. The canary applies only if an update to that spec is unfinished. */

@@ -78,16 +78,9 @@ public final class StackPlanner {
 
     private static Planned checkReviewed(StackPlan plan, PlanDraft draft) {
         var reviewed = draft.options().reviewed();
-        return reviewed.isEmpty() || matches(reviewed.get(), plan, draft)
+        return reviewed.isEmpty() || reviewed.get().equals(plan.id())
                 ? new Planned.Accepted(plan)
                 : new Planned.Refused(List.of(new Refusal.StalePlan(plan.stack(), reviewed.get(), plan.id())));
-    }
-
-    private static boolean matches(String reviewed, StackPlan plan, PlanDraft draft) {
-        if (reviewed.equals(DeployOptions.ANY_LOSSLESS_PLAN)) {
-            return plan.dataLoss().isEmpty() && SettingLosses.of(draft).isEmpty();
-        }
-        return reviewed.equals(plan.id());
     }
 
     private static StackPlan buildPlan(PlanDraft draft, ClusterState after, boolean applies) {
@@ -216,7 +209,7 @@ public final class StackPlanner {
         }
         draft.revision().ifPresent(current -> {
             StackRevision updated = restarts ? current.withDeadline(deadline(draft)) : current;
-            if (applies && !InputRecords.reported(draft).supplied().isEmpty()) {
+            if (applies && !draft.options().inputs().supplied().isEmpty()) {
                 updated = updated.withInputs(InputRecords.afterDeploy(draft));
             }
             if (!updated.equals(current)) {

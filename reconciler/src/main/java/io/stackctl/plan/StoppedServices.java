@@ -2,7 +2,6 @@ package io.stackctl.plan;
 
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
-import io.stackctl.cluster.Feature;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.StackId;
 import io.stackctl.cluster.StackRevision;
@@ -21,16 +20,6 @@ import java.util.stream.Stream;
 /** The rule that a deploy or a rollback leaves a service stopped if a user has stopped it, and its exceptions. */
 public final class StoppedServices {
     private StoppedServices() {}
-
-    /** Until the managers can refuse a release that would leave a site down, a deploy starts every service. */
-    static boolean applies(ClusterState state) {
-        return Feature.STOP_CAUSES.existsIn(state.settings().format());
-    }
-
-    /** Whether a deploy that includes the service, but does not ask for its start, leaves it stopped. */
-    static boolean isHeld(ClusterState state, Service service) {
-        return service.isStoppedByUser() && applies(state);
-    }
 
     static boolean isWhollyStopped(ClusterState state, StackId stack) {
         return members(state, stack).allMatch(Service::stopped);
@@ -72,9 +61,7 @@ public final class StoppedServices {
 
     /** What a default rollback of the planned release has to know about the services that were stopped before it. */
     static List<String> startedByRelease(PlanDraft draft) {
-        if (!applies(draft.state())) {
-            return List.of();
-        }
+
         var names = new TreeSet<String>();
         draft.revision()
                 .filter(current -> current.result() != StackRevision.Result.SETTLED)
@@ -90,16 +77,14 @@ public final class StoppedServices {
 
     /** Records which services the deploy starts after its pre-deploy commands. A retry of the deploy starts them too. */
     static List<Change> deferStarts(PlanDraft draft) {
-        return awaitDeploy(
-                draft.state(),
-                draft.planned.stream()
-                        .filter(planned -> !planned.after().stopped())
-                        .flatMap(planned -> planned.before().stream()));
+        return awaitDeploy(draft.planned.stream()
+                .filter(planned -> !planned.after().stopped())
+                .flatMap(planned -> planned.before().stream()));
     }
 
     /** Whether a call of {@code docker stack deploy} leaves the stopped service as it is. */
     public static boolean staysStoppedInStepwiseDeploy(ClusterState state, Service service) {
-        return isHeld(state, service)
+        return service.isStoppedByUser()
                 && service.stack()
                         .filter(stack -> !isWhollyStopped(state, stack))
                         .isPresent();
@@ -108,12 +93,12 @@ public final class StoppedServices {
     /** After the first call of {@code docker stack deploy}, the later ones could not tell that the whole stack was stopped. */
     static List<Change> deferStepwiseStarts(ClusterState before, ClusterState after, StackId stack) {
         return isWhollyStopped(before, stack) && !isWhollyStopped(after, stack)
-                ? awaitDeploy(after, members(after, stack))
+                ? awaitDeploy(members(after, stack))
                 : List.of();
     }
 
-    private static List<Change> awaitDeploy(ClusterState state, Stream<Service> services) {
-        return services.filter(service -> isHeld(state, service))
+    private static List<Change> awaitDeploy(Stream<Service> services) {
+        return services.filter(Service::isStoppedByUser)
                 .<Change>map(service -> new Change.PutService(service.withStopCause(new StopCause.AwaitsDeploy())))
                 .toList();
     }
@@ -156,7 +141,8 @@ public final class StoppedServices {
     }
 
     private static Stream<PlannedService> staying(PlanDraft draft) {
-        return draft.planned.stream().filter(planned -> draft.isStackPlan() && isHeld(draft.state(), planned.after()));
+        return draft.planned.stream()
+                .filter(planned -> draft.isStackPlan() && planned.after().isStoppedByUser());
     }
 
     /** A stopped service has no task that could show whether it listens, so it is assumed to. */

@@ -1,7 +1,5 @@
 package io.stackctl.policy;
 
-import io.stackctl.cluster.ClusterState;
-import io.stackctl.cluster.Feature;
 import io.stackctl.cluster.Grant;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -34,15 +32,6 @@ public final class VolumeDeletion {
     /** Whether an admin has let the client delete the volumes of any stack. */
     public static boolean isGranted(Grant grant) {
         return patterns(grant).findAny().isPresent();
-    }
-
-    /** Returns why the cluster cannot store the grant yet. */
-    public static Optional<String> unsupported(Grant grant, ClusterState state) {
-        return patterns(grant)
-                .findFirst()
-                .filter(_ -> !Feature.DELETE_VOLUMES_PERMISSION.existsIn(
-                        state.settings().format()))
-                .map(_ -> "--allow delete-volumes needs a newer version on every manager; upgrade all managers first");
     }
 
     private static Stream<String> patterns(Grant grant) {

@@ -90,7 +90,7 @@ final class Starter implements Stage {
         } else if (gate.mayStart(service, task)) {
             var job = draft.spec(task).mode().job();
             draft.put(clearWaiting(draft, task)
-                    .withPredecessorPorts(PortReadiness.predecessorPorts(draft.state(), slotTasks, task))
+                    .withPredecessorPorts(PortReadiness.predecessorPorts(slotTasks, task))
                     .withDesiredState(job ? Desired.COMPLETE : Desired.RUNNING));
         }
     }

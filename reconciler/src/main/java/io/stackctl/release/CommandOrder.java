@@ -3,7 +3,6 @@ package io.stackctl.release;
 import io.stackctl.cluster.AcceptedCommand;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
-import io.stackctl.cluster.Feature;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -40,9 +39,7 @@ public final class CommandOrder {
 
     /** Returns the changes that remember the command, and forget those that it makes redundant or that exceed the limit. */
     public static List<Change> remember(AcceptedCommand command, ClusterState state) {
-        if (!Feature.COMMAND_ORDER.existsIn(state.settings().format())) {
-            return List.of();
-        }
+
         var changes = new ArrayList<Change>();
         state.acceptedCommands()
                 .values()

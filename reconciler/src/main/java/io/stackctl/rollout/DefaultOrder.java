@@ -1,7 +1,6 @@
 package io.stackctl.rollout;
 
 import io.stackctl.cluster.ClusterState;
-import io.stackctl.cluster.Feature;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Service;
@@ -103,10 +102,6 @@ public final class DefaultOrder {
         if (!node.takesNewTasks()) {
             return Optional.empty();
         }
-        return OrderReason.OLDER_NODE
-                .when(!Feature.UNSET_ROLLOUT_SETTINGS.existsIn(
-                        node.description().maxLogFormat()))
-                .or(() -> OrderReason.LOW_MEMORY.when(
-                        node.description().tooLargeToDouble().contains(service.id())));
+        return OrderReason.LOW_MEMORY.when(node.description().tooLargeToDouble().contains(service.id()));
     }
 }

@@ -18,8 +18,7 @@ public enum OrderReason {
     DOCKER_SOCKET("it mounts the Docker socket"),
     OUTGOING_VERSION("the version that is rolled back stops first"),
     UNSEEN_PORTS("its node cannot see on which ports it listens"),
-    LOW_MEMORY("its node lacks the memory for a second copy"),
-    OLDER_NODE("its node runs an older daemon, which does not report its free memory");
+    LOW_MEMORY("its node lacks the memory for a second copy");
 
     private final String text;
 

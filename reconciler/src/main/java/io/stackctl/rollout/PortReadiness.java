@@ -1,7 +1,6 @@
 package io.stackctl.rollout;
 
 import io.stackctl.cluster.ClusterState;
-import io.stackctl.cluster.Feature;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Serving;
@@ -40,12 +39,11 @@ public final class PortReadiness {
     /** Returns the status to record for an agent's report. The agent reports again whenever the task's ports change. */
     public static Status judge(ClusterState state, Task task, Status reported) {
         Status report = PortsOnDemand.resolve(state, task, reported);
-        Status judged = state.services()
+        return state.services()
                 .get(task.service())
                 .filter(_ -> report.phase() == Phase.RUNNING)
                 .flatMap(service -> withLoss(state, service, task, report))
                 .orElse(report);
-        return Feature.TASK_HOLDS.existsIn(state.settings().format()) ? judged : withImpliedHold(task, judged);
     }
 
     private static Optional<Status> withLoss(ClusterState state, Service service, Task task, Status report) {
@@ -65,16 +63,6 @@ public final class PortReadiness {
     private static Status held(Status report, PortLoss loss) {
         return report.judgedAs(Phase.STARTING, TaskActivity.PROCESS_STARTED, Optional.of(error(loss)))
                 .withHold(true);
-    }
-
-    /** Before format 14, a starting task is stored as held exactly if its ports are known. */
-    private static Status withImpliedHold(Task task, Status status) {
-        if (status.phase() != Phase.STARTING
-                || task.status().held()
-                || status.held() == status.ports().isKnown()) {
-            return status;
-        }
-        return status.held() ? status.withHold(false) : status.withPorts(ListeningPorts.UNKNOWN);
     }
 
     /**
@@ -99,10 +87,8 @@ public final class PortReadiness {
      * The ports that the newest earlier task of the slot served. A task that failed without passing a health check may
      * have opened only some of its ports, so it is skipped.
      */
-    public static List<Integer> predecessorPorts(ClusterState state, SlotTasks slot, Task task) {
-        if (!Feature.PREDECESSOR_PORTS.existsIn(state.settings().format())) {
-            return List.of();
-        }
+    public static List<Integer> predecessorPorts(SlotTasks slot, Task task) {
+
         return slot.tasks().stream()
                 .filter(other -> other.creationOrder().compareTo(task.creationOrder()) < 0)
                 .filter(other -> other.status().runningSince().isPresent())

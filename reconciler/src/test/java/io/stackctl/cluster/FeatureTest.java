@@ -14,8 +14,8 @@ class FeatureTest {
     @Test
     void aFeatureExistsFromItsFormatOnward() {
         assertThat(Feature.values()).noneMatch(feature -> feature.existsIn(0));
-        assertThat(Feature.HAZARDS.existsIn(13)).isFalse();
-        assertThat(Feature.HAZARDS.existsIn(14)).isTrue();
-        assertThat(Feature.HAZARDS.existsIn(15)).isTrue();
+        assertThat(Feature.values()).noneMatch(feature -> feature.existsIn(feature.format() - 1));
+        assertThat(Feature.values())
+                .allMatch(feature -> feature.existsIn(feature.format()) && feature.existsIn(feature.format() + 1));
     }
 }

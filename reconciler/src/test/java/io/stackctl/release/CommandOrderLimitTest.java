@@ -13,8 +13,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class CommandOrderLimitTest {
-    private ClusterState state = ClusterState.EMPTY.with(
-            new Change.PutSettings(ClusterSettings.INITIAL.withFormat(Feature.COMMAND_ORDER.format())));
+    private ClusterState state =
+            ClusterState.EMPTY.with(new Change.PutSettings(ClusterSettings.INITIAL.withFormat(Feature.MINIMUM_FORMAT)));
 
     @Test
     void aRepeatedCommandIsStoredOnceAndARemovalReplacesAllEarlierOnes() {
@@ -36,12 +36,6 @@ class CommandOrderLimitTest {
         assertThat(state.acceptedCommands())
                 .hasSize(CommandOrder.MAX_REMEMBERED)
                 .doesNotContain(deploy("preview-0", 0, "web"));
-    }
-
-    @Test
-    void nothingIsStoredThatAnOlderManagerCannotRead() {
-        state = state.with(new Change.PutSettings(ClusterSettings.INITIAL.withFormat(Feature.MINIMUM_FORMAT)));
-        assertThat(CommandOrder.remember(deploy("shop", 1, "web"), state)).isEmpty();
     }
 
     private void remember(AcceptedCommand command) {

@@ -2,10 +2,7 @@ package io.stackctl.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stackctl.cluster.Feature;
-import io.stackctl.cluster.Node;
 import io.stackctl.plan.DataLoss;
-import io.stackctl.plan.DeployOptions;
 import io.stackctl.plan.Hazard;
 import io.stackctl.view.StackPhase;
 import io.stackctl.wire.HazardCodec;
@@ -17,18 +14,14 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the CLI does about hazards, with current managers and with one of 1.5.0. */
+/** What the CLI does about hazards. */
 class DeployHazardsTest {
     private static final String PLAN = "12ab";
     private static final String PROMPT = "[y/N]";
@@ -66,18 +59,16 @@ class DeployHazardsTest {
         cluster.close();
     }
 
-    @ParameterizedTest
-    @CsvSource({"13, " + DeployOptions.ANY_LOSSLESS_PLAN, "14, ''"})
-    void aHarmlessDeployIsOneRequest(int format, String plan) {
-        useManager(format);
+    @Test
+    void aHarmlessDeployIsOneRequest() {
+
         assertThat(run(0, Map.of(), "", "deploy").err()).doesNotContain(PROMPT);
-        assertThat(requests()).containsExactly(plan);
+        assertThat(requests()).containsExactly("");
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {13, 14})
-    void aPipelineIsRefusedWhateverItsOptionsAndThePrintedOptionWorks(int format) {
-        loseData(format);
+    @Test
+    void aPipelineIsRefusedWhateverItsOptionsAndThePrintedOptionWorks() {
+        loseData();
         for (String options :
                 List.of("", " --detach", " --plan " + PLAN, " --accept detach:*", " --accept detach:other")) {
             assertThat(run(8, PIPELINE, "y", "deploy" + options).err())
@@ -88,21 +79,8 @@ class DeployHazardsTest {
     }
 
     @Test
-    void anOlderManagerGetsOnlyThePlanWhoseLossesWereAccepted() {
-        loseData(13);
-        run(8, PIPELINE, "", "deploy");
-        assertThat(requests()).containsExactly(DeployOptions.ANY_LOSSLESS_PLAN, "check");
-        run(0, PIPELINE, "", "deploy --accept " + TOKEN);
-        assertThat(requests()).endsWith("check", PLAN);
-
-        cluster.stalePlans.add(PLAN);
-        run(7, PIPELINE, "", "deploy --accept " + TOKEN);
-    }
-
-    @ParameterizedTest
-    @ValueSource(ints = {13, 14})
-    void aPersonIsAskedAndOnlyYesAccepts(int format) {
-        loseData(format);
+    void aPersonIsAskedAndOnlyYesAccepts() {
+        loseData();
         for (String answer : List.of("", "\n", "n\n")) {
             assertThat(run(8, Map.of(), answer, "deploy").err())
                     .containsSubsequence(CAUSE, PROMPT, "--accept " + TOKEN);
@@ -111,10 +89,9 @@ class DeployHazardsTest {
         assertThat(cluster.deploys.getLast().getAcceptList()).containsExactly(TOKEN);
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {13, 14})
-    void theRefusalComesBeforeTheBackup(int format) {
-        loseData(format);
+    @Test
+    void theRefusalComesBeforeTheBackup() {
+        loseData();
         run(8, PIPELINE, "", "deploy --backup");
         assertThat(requests()).containsExactly("check");
         assertThat(cluster.backups.received(CreateBackupRequest.class)).isEmpty();
@@ -126,7 +103,7 @@ class DeployHazardsTest {
 
     @Test
     void anyOfTheMergedFilesCanAccept() throws IOException {
-        loseData(14);
+        loseData();
         write("compose.yml", "{x-accept: ['empty:A'], services: {web: {image: app}}}");
         Path override = write("production.yml", "{x-accept: ['" + TOKEN + "'], services: {}}");
         run(8, PIPELINE, "", "deploy");
@@ -140,10 +117,9 @@ class DeployHazardsTest {
         assertThat(run(1, PIPELINE, "", "deploy").err()).contains("compose.yml:1:", "x-accept");
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {13, 14})
-    void diffListsHazardsInEveryFormatAndKeepsItsExitCodes(int format) {
-        loseData(format);
+    @Test
+    void diffListsHazardsInEveryFormatAndKeepsItsExitCodes() {
+        loseData();
         assertThat(run(0, PIPELINE, "", "diff").out())
                 .containsSubsequence("would be refused", CAUSE, "--accept " + TOKEN);
         assertThat(run(2, PIPELINE, "", "diff --exit-code -o markdown").out())
@@ -155,22 +131,12 @@ class DeployHazardsTest {
                 .doesNotContain("refused");
     }
 
-    private void useManager(int format) {
-        Node.Description old = Samples.NODE_A.description();
-        var description = new Node.Description(
-                old.hostname(), old.platform(), old.nanoCpus(), old.memoryBytes(), old.generic(), format, old.engine());
-        cluster.nodes = List.of(Samples.NODE_A.with(description, Instant.EPOCH));
-    }
-
-    private void loseData(int format) {
-        useManager(format);
-        cluster.stalePlans.add(DeployOptions.ANY_LOSSLESS_PLAN);
-        var plan = cluster.plan.toBuilder().addDataLoss(PlanCodec.toMessage(LOSS));
-        if (Feature.HAZARDS.existsIn(format)) {
-            plan.addAllHazards(
-                    HazardCodec.toMessages(List.of(new Hazard(Hazard.Kind.DETACH, "demo_data", CAUSE, List.of()))));
-        }
-        cluster.plan = plan.build();
+    private void loseData() {
+        cluster.plan = cluster.plan.toBuilder()
+                .addDataLoss(PlanCodec.toMessage(LOSS))
+                .addAllHazards(
+                        HazardCodec.toMessages(List.of(new Hazard(Hazard.Kind.DETACH, "demo_data", CAUSE, List.of()))))
+                .build();
     }
 
     /** The plan ID of each deploy request, and {@code check} for each request for a plan without a rehearsal. */

@@ -2,14 +2,18 @@ package io.stackctl.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stackctl.cluster.Node;
+import io.stackctl.fixtures.NodeBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The managers of {@link FakeCluster} read only log format 1. */
+/** The managers of {@link FakeCluster} have the minimum format. */
 class OlderClusterTest {
     private static final String PLAIN = "services:\n  web:\n    image: app:1\n";
 
@@ -28,26 +32,32 @@ class OlderClusterTest {
     }
 
     @Test
-    void aFieldThatTheManagersWouldIgnoreIsRefusedBeforeItIsSent() {
-        cluster.guarded = true;
-        var rollback = CommandRun.of(cluster, "service", "rollback", "-d", "--keep-secrets", "demo_web");
-        assertThat(rollback.err())
-                .contains("manager node-b is older than this CLI and would ignore keep_secrets. "
-                        + "Nothing was changed. Upgrade the daemon on all managers, or remove the setting");
-        assertThat(rollback.code()).isEqualTo(1);
-    }
-
-    @Test
     void aDaemonBelowTheMinimumFormatGetsNoChangeButCanBeRead() throws IOException {
         cluster.guarded = true;
-        cluster.daemon.readsFormat = 12;
+        cluster.daemon.readsFormat = 13;
 
         var deploy = CommandRun.of(cluster, "deploy", "-d", "-c", file(PLAIN), "demo");
 
-        assertThat(deploy.err()).contains("is older than 1.5.0 (commit a3896ce)", "Nothing was changed");
+        assertThat(deploy.err()).contains("is older than 2.0.0 (commit bc34167)", "Nothing was changed");
         assertThat(deploy.code()).isEqualTo(1);
         assertThat(cluster.deploys).isEmpty();
         assertThat(CommandRun.of(cluster, "node", "ls").code()).isZero();
+    }
+
+    /** The leader of such a cluster refuses no hazard. */
+    @Test
+    void aManagerThatHoldsTheClusterBelowTheMinimumFormatPreventsOnlyDeploys() throws IOException {
+        cluster.guarded = true;
+        Node lost = NodeBuilder.withLogFormat(NodeBuilder.node("lost", 1, Instant.EPOCH), 13)
+                .with(Node.Role.MANAGER, Instant.EPOCH);
+        cluster.nodes = Stream.concat(cluster.nodes.stream(), Stream.of(lost)).toList();
+
+        var deploy = CommandRun.of(cluster, "deploy", "-d", "-c", file(PLAIN), "demo");
+
+        assertThat(deploy.err()).contains("manager lost is older than 2.0.0", "Nothing was changed");
+        assertThat(cluster.deploys).isEmpty();
+        var create = CommandRun.of(cluster, "service", "create", "-d", "--name", "api", "app:1");
+        assertThat(create.code()).as(create.err()).isZero();
     }
 
     @Test

@@ -20,7 +20,7 @@ class VersionCommandTest {
         assertThat(lines).hasSize(3);
         assertThat(lines.get(0)).matches("VERSION +JAVA +PLATFORM +COMMIT +FORMATS +PROGRAM *");
         assertThat(lines.get(1)).matches("development +25\\S* +Linux/\\S+ +1-" + ReaderFormat.NEWEST + " +stackctl *");
-        assertThat(lines.get(2)).matches("0\\.1\\.0 +0123456789ab +1-13 +stackd *");
+        assertThat(lines.get(2)).matches("0\\.1\\.0 +0123456789ab +1-14 +stackd *");
     }
 
     @Test

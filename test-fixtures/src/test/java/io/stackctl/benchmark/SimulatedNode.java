@@ -125,7 +125,6 @@ final class SimulatedNode implements AutoCloseable {
                 .setNodeId(id.value())
                 .setIncarnation(1)
                 .setDescription(description)
-                .setTakesPieces(true)
                 .setResumePoint(resumePoint);
         // An agent greets in the oldest format, and describes itself fully once it knows the cluster's format.
         send(

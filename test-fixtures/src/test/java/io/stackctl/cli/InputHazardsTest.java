@@ -337,7 +337,7 @@ class InputHazardsTest {
         assertThat(shop.revision().inputs()).isEqualTo(record);
     }
 
-    /** Sends a deploy as the CLI of 1.5.0 does. */
+    /** Sends a deploy without a report of its inputs. */
     private static final class WithoutInputs implements ClientInterceptor {
         @Override
         public <Q, R> ClientCall<Q, R> interceptCall(MethodDescriptor<Q, R> method, CallOptions options, Channel next) {

@@ -50,7 +50,8 @@ class ReleasedFilesTest {
 
     static Stream<String> samplesOfShop() throws IOException {
         return ReleasedSamples.names().stream()
-                .filter(name -> !List.of("57e800e", CLUSTER).contains(name));
+                .filter(name -> !List.of("57e800e", "bc34167", CLUSTER, ReleasedSamples.STORAGE)
+                        .contains(name));
     }
 
     /** The changelog of 2.0.0 lists this change. */
@@ -70,6 +71,24 @@ class ReleasedFilesTest {
                             Placement: no task starts
                             Plan: 0 to create, 1 to change (0 tasks restart), 0 to remove.\
                             """);
+        }
+    }
+
+    @Test
+    void theOriginalFileChangesNothingInFormat14() throws Exception {
+        try (var manager = new Manager(ReleasedSamples.upgraded(ReleasedSamples.backup("bc34167")))) {
+            manager.assertUnchangedBy(FILES.resolve("shop.yml"), "shop");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theFilesWithEachKindOfMountChangeNothing(boolean upgraded) throws Exception {
+        ClusterState stored = ReleasedSamples.backup(ReleasedSamples.STORAGE);
+        Path files = ReleasedSamples.file(ReleasedSamples.STORAGE, "files");
+        try (var manager = new Manager(upgraded ? ReleasedSamples.upgraded(stored) : stored)) {
+            manager.assertUnchangedBy(files.resolve("shop.yml"), "shop");
+            manager.assertUnchangedBy(files.resolve("notes/compose.yaml"), "--project", "notes");
         }
     }
 
@@ -156,6 +175,9 @@ class ReleasedFilesTest {
         private final String name = UUID.randomUUID().toString();
         private final CompletableFuture<Throwable> fatal = new CompletableFuture<>();
         private final List<HostAddress> requestedHosts = new ArrayList<>();
+        private final String hostDirectory = Files.readString(
+                        ReleasedSamples.file(ReleasedSamples.STORAGE, "host-directory.txt"))
+                .strip();
         private final ControlPlane control;
         private final Server server;
 
@@ -201,6 +223,8 @@ class ReleasedFilesTest {
                     "tester",
                     "RELEASE",
                     "2",
+                    "HOST_DIRECTORY",
+                    hostDirectory,
                     "STACKCTL_CONFIG",
                     directory.resolve("config").toString(),
                     "DOCKER_HOST",

@@ -5,8 +5,8 @@ import java.nio.file.Path;
 
 /** An earlier version, built on demand from this repository's history. */
 final class FormerBuild {
-    /** The latest release, 1.5.0, which writes log format 13. */
-    static final String PREVIOUS = "a3896ce";
+    /** The latest release, 2.0.0, which writes log format 14. */
+    static final String PREVIOUS = "bc34167";
 
     private FormerBuild() {}
 

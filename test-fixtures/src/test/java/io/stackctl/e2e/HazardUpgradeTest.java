@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The gate during and after an upgrade from 1.5.0, with both CLIs and a real engine. */
+/** The gate during and after an upgrade from the previous release, with both CLIs and a real engine. */
 @Tag("cluster")
 class HazardUpgradeTest {
     private static final String TOKEN = "detach:shop_data";
@@ -44,7 +44,7 @@ class HazardUpgradeTest {
             assertThat(expect(0, run(node, deploy("data", "")))).doesNotContain("Updating");
             expect(0, node.shell(oldCli + deploy("data", "")));
             assertThat(expect(8, run(node, deploy("other", "")))).contains("--accept " + TOKEN);
-            assertThat(expect(1, node.shell(oldCli + deploy("other", "")))).contains("io.stackctl.accept=" + TOKEN);
+            assertThat(expect(8, node.shell(oldCli + deploy("other", "")))).contains("--accept " + TOKEN);
             assertThat(expect(0, run(node, TASKS))).isEqualTo(tasks);
 
             expect(0, node.shell(oldCli + deploy("other", "io.stackctl.accept: '" + TOKEN + "'")));

@@ -89,9 +89,13 @@ public final class Installation implements AutoCloseable {
         replaceDaemon(tree.resolve("bin/stackd"));
     }
 
-    private void replaceDaemon(Path program) throws InterruptedException, IOException {
+    void stopDaemon() throws InterruptedException {
         daemon.destroy();
         daemon.waitFor();
+    }
+
+    private void replaceDaemon(Path program) throws InterruptedException, IOException {
+        stopDaemon();
         daemonProgram = program;
         restartDaemon();
         awaitDaemon();

@@ -74,8 +74,7 @@ class ProjectUpgradeTest {
             assertThat(exec(node, "app", "cat /etc/app/attachment")).isEqualTo("c");
             assertThat(exec(node, "db", ROWS)).isEqualTo("a b");
 
-            // The first revision has the file as an upload, so its writes wait in the volume.
-            assertThat(exec(node, "editor", EDITED_FILE)).isEqualTo("sent");
+            assertThat(exec(node, "editor", EDITED_FILE)).isEqualTo("sent d");
             good(node.query("deploy", "--project", "-c", project(3), "demo"));
             assertThat(exec(node, "editor", EDITED_FILE)).isEqualTo("sent d");
         }

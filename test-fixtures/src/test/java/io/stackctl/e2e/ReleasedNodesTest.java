@@ -74,12 +74,14 @@ class ReleasedNodesTest {
         "15e10af, shop_db, true",
         "636efe1, shop_db, true",
         "2f5b746, shop_db, true",
-        "a3896ce, shop_db, true"
+        "a3896ce, shop_db, true",
+        "bc34167, shop_db, true"
     })
     void theStacksAreUnchangedAndTheirServicesFindTheirVolumes(String commit, String service, boolean hasProject)
             throws IOException {
-        var recorded = Files.readString(RELEASED.resolve(commit).resolve("expected.txt"))
-                .replace(SCHEDULED_JOB, SCHEDULED_JOB + STORED_RETRIES);
+        var printed = Files.readString(RELEASED.resolve(commit).resolve("expected.txt"));
+        var recorded =
+                commit.equals("bc34167") ? printed : printed.replace(SCHEDULED_JOB, SCHEDULED_JOB + STORED_RETRIES);
         var expected = recorded.contains("rollback_config:")
                 ? recorded
                 : recorded.replace(START_FIRST, START_FIRST + STORED_ROLLBACK);
@@ -119,7 +121,7 @@ class ReleasedNodesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"32895a6", "34f3b21", "15e10af", "636efe1", "2f5b746", "a3896ce"})
+    @ValueSource(strings = {"32895a6", "34f3b21", "15e10af", "636efe1", "2f5b746", "a3896ce", "bc34167"})
     void aBackupFileAndARepositoryBringBackTheData(String commit, @TempDir Path repository) throws IOException {
         var release = RELEASED.resolve(commit);
         Commands.require(

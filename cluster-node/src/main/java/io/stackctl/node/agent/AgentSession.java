@@ -61,8 +61,8 @@ final class AgentSession {
     private static final Logger LOG = LoggerFactory.getLogger(AgentSession.class);
 
     /**
-     * The lowest format of a cluster that this agent works for. A lost manager can hold a leader of 1.5.0 at this format,
-     * and that leader reads all reports. A leader of 1.4.0 cannot be told apart until it rejects one.
+     * The lowest format of a cluster that this agent works for. A lost manager can hold a leader of 2.0.0 at this format,
+     * and that leader reads all reports. A leader of 1.5.0 cannot be told apart until it rejects one.
      */
     private static final int LOWEST_CLUSTER_FORMAT = Feature.MINIMUM_FORMAT - 1;
 
@@ -148,7 +148,7 @@ final class AgentSession {
             boolean hostShutdown)
             throws LinkBroken, InterruptedException {
         resumable = previous;
-        sentDescription = Optional.of(node);
+
         helloSentAt = Instant.now();
         send(AgentMessage.newBuilder()
                 .setHello(Hello.newBuilder()
@@ -158,9 +158,6 @@ final class AgentSession {
                         .setRevision(precedence)
                         .setSentAt(TimeUnit.SECONDS.toNanos(helloSentAt.getEpochSecond()) + helloSentAt.getNano())
                         .setAddress(address)
-                        .setTakesPieces(true)
-                        .setTakesCommands(true)
-                        .setAcceptsHostQueries(true)
                         .setHostShutdown(hostShutdown)
                         .setResumePoint(previous.map(ResumableState::point).orElse(ResumePoint.getDefaultInstance())))
                 .build());
@@ -225,6 +222,18 @@ final class AgentSession {
      * proved to be at least as recent as the node's.
      */
     void run(Runnable onWelcome) throws LinkBroken, InterruptedException {
+        try {
+            receiveAll(onWelcome);
+        } catch (LinkBroken broken) {
+            boolean leaderCannotRead =
+                    broken.code() == Status.Code.INVALID_ARGUMENT && clusterFormat < Feature.MINIMUM_FORMAT;
+            throw leaderCannotRead
+                    ? clusterTooOld("its leader rejected a report (" + broken.getMessage() + ")")
+                    : broken;
+        }
+    }
+
+    private void receiveAll(Runnable onWelcome) throws LinkBroken, InterruptedException {
         var first = session.receive();
         if (first.isEmpty() || !first.get().hasWelcome()) {
             throw new LinkBroken("the manager did not start the session with a Welcome message");
@@ -238,12 +247,6 @@ final class AgentSession {
             for (var message = session.receive(); message.isPresent(); message = session.receive()) {
                 receive(message.get());
             }
-        } catch (LinkBroken broken) {
-            boolean leaderCannotRead =
-                    broken.code() == Status.Code.INVALID_ARGUMENT && clusterFormat < Feature.MINIMUM_FORMAT;
-            throw leaderCannotRead
-                    ? clusterTooOld("its leader rejected a report (" + broken.getMessage() + ")")
-                    : broken;
         } finally {
             sender.interrupt();
             ended.countDown();

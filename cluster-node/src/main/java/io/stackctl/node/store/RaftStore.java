@@ -184,7 +184,7 @@ public final class RaftStore implements Store {
         try {
             checkVoter(node, directory);
             directory.keys().onLogOpened(storage.lastIndex());
-            olderManagers.logOpened(storage.lastFormat(), storage.transactionsNewestFirst());
+            olderManagers.logOpened(storage.lastFormat());
             if (!settings.initialVoters.isEmpty()) {
                 directory.markOpened();
             }

@@ -23,7 +23,7 @@ import org.rocksdb.WALRecoveryMode;
 final class RocksSettings {
     private static final long MEBIBYTE = 1 << 20;
 
-    /** The format that every release has written. RocksDB's default is newer, and release 1.5.0 cannot read it. */
+    /** The format that every release has written. RocksDB's default changes with its version, which could keep a manager from going back. */
     private static final int TABLE_FORMAT = 5;
 
     static {

@@ -11,8 +11,6 @@ import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.storage.LogStorage;
 import com.alipay.sofa.jraft.storage.RaftMetaStorage;
 import com.alipay.sofa.jraft.storage.SnapshotStorage;
-import io.stackctl.cluster.Transaction;
-import io.stackctl.wire.DecodeException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
@@ -84,19 +82,6 @@ final class StorageFactory implements JRaftServiceFactory {
     /** Returns the format of the log's last transaction, or 0 if it has none. */
     int lastFormat() {
         return entriesNewestFirst().findFirst().map(LogFormat::of).orElse(0);
-    }
-
-    /** Reads the log's transactions lazily. Skips one that cannot be decoded, which the state machine reports. */
-    Stream<Transaction> transactionsNewestFirst() {
-        return entriesNewestFirst().mapMulti((data, transactions) -> {
-            var bytes = new byte[data.remaining()];
-            data.duplicate().get(bytes);
-            try {
-                transactions.accept(LogFormat.decode(bytes));
-            } catch (DecodeException _) {
-                // Nothing can be learned from this entry.
-            }
-        });
     }
 
     private Stream<ByteBuffer> entriesNewestFirst() {

@@ -30,16 +30,11 @@ sealed interface TransactionDryRun {
         int format = format(state, transaction);
         try {
             if (format < LogFormat.HIGHEST) {
-                var complete = TransactionCodec.toMessage(transaction);
-                var message = FieldFormats.withoutNewerRefinements(complete, format);
-                var newerField = FieldFormats.newerField(message, format);
+                var newerField = FieldFormats.newerField(TransactionCodec.toMessage(transaction), format);
                 if (newerField.isPresent()) {
                     return refused(newerField.get()
                             + " can be stored only when every manager supports a Raft log format newer than " + format
                             + ": upgrade the daemon on all managers first");
-                }
-                if (!message.equals(complete)) {
-                    return of(state, TransactionCodec.fromMessage(message));
                 }
             }
             var entry = LogFormat.encode(transaction, format);

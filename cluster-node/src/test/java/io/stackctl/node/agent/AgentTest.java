@@ -226,7 +226,7 @@ class AgentTest {
     @Test
     void aContentThatComesInPiecesIsPutTogether() throws IOException {
         agent.start();
-        assertThat(received(AgentMessage::hasHello).getHello().getTakesPieces()).isTrue();
+
         var owner = Files.getAttribute(directory, "unix:uid").toString();
         var group = Files.getAttribute(directory, "unix:gid").toString();
         manager.send(nodeState(1)

@@ -12,6 +12,7 @@ import io.stackctl.fixtures.node.FakeRuntime;
 import io.stackctl.node.member.ClusterRestore;
 import io.stackctl.node.member.identity.NodeConfig;
 import io.stackctl.wire.NodeCodec;
+import io.stackctl.wire.ReaderFormat;
 import io.stackctl.wire.proto.AgentMessage;
 import io.stackctl.wire.proto.AgentsGrpc;
 import io.stackctl.wire.proto.Hello;
@@ -36,12 +37,12 @@ class UpgradeContractTest {
     @Test
     void aLeaderRaisesTheFormatThatADeadManagerHeldDown() throws Exception {
         try (var cluster = new ProcessCluster(directory)) {
-            var dead = NodeBuilder.withLogFormat(NodeBuilder.node("dead", 1, Instant.EPOCH), 12)
+            var dead = NodeBuilder.withLogFormat(NodeBuilder.node("dead", 1, Instant.EPOCH), 13)
                     .with(Node.Role.MANAGER, Instant.EPOCH);
 
             cluster.commitElsewhere(
                     new Change.PutNode(dead),
-                    new Change.PutSettings(cluster.state().settings().withFormat(12)));
+                    new Change.PutSettings(cluster.state().settings().withFormat(13)));
 
             Await.until(
                     "the format is raised",
@@ -61,10 +62,10 @@ class UpgradeContractTest {
                         .setHello(Hello.newBuilder()
                                 .setNodeId(node.id().value())
                                 .setDescription(NodeCodec.toMessage(node.description()).toBuilder()
-                                        .setFormats(12)))
+                                        .setFormats(13)))
                         .build());
 
-                assertThatThrownBy(session::read).hasMessageContainingAll("is older than 1.5.0", "upgrade it");
+                assertThatThrownBy(session::read).hasMessageContainingAll("is older than 2.0.0", "upgrade it");
             } finally {
                 channel.shutdownNow();
             }
@@ -73,8 +74,8 @@ class UpgradeContractTest {
 
     /** Otherwise the agent would describe its node without the newer fields until the first membership update. */
     @ParameterizedTest
-    @ValueSource(ints = {13, 14})
-    void theWelcomeNamesTheFormatToAgentsThatKnowTheField(int agentFormat) throws Exception {
+    @ValueSource(ints = {Feature.MINIMUM_FORMAT, ReaderFormat.NEWEST})
+    void theWelcomeNamesTheFormat(int agentFormat) throws Exception {
         try (var cluster = new ProcessCluster(directory)) {
             var node = NodeBuilder.withLogFormat(NodeBuilder.node("other", 1, Instant.EPOCH), agentFormat)
                     .with(Node.Role.WORKER, Instant.EPOCH);
@@ -89,7 +90,7 @@ class UpgradeContractTest {
                                 .setDescription(NodeCodec.toMessage(node.description())))
                         .build());
 
-                assertThat(session.read().getWelcome().getFormats()).isEqualTo(agentFormat == 13 ? 0 : format);
+                assertThat(session.read().getWelcome().getFormats()).isEqualTo(format);
             } finally {
                 channel.shutdownNow();
             }
@@ -98,7 +99,7 @@ class UpgradeContractTest {
 
     @Tag("slow")
     @ParameterizedTest
-    @ValueSource(strings = {"57e800e", "2f5b746"})
+    @ValueSource(strings = {"57e800e", "2f5b746", "a3896ce"})
     void anOldBackupIsRestoredInTheMinimumFormat(String release) throws Exception {
         var config = new NodeConfig(
                 directory.resolve("data"),

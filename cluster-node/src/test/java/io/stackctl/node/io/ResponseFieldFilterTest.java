@@ -30,7 +30,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The 1.5.0 CLI gets responses that it can read, a current CLI gets all fields, and an older one is refused. */
+/** The 2.0.0 CLI gets responses that it can read, a current CLI gets all fields, and an older one is refused. */
 class ResponseFieldFilterTest {
     private static final ListTasksReply TASKS = ListTasksReply.newBuilder()
             .addServices(ServiceStateMessage.newBuilder()
@@ -56,7 +56,7 @@ class ResponseFieldFilterTest {
                     @Override
                     public void status(DaemonStatusRequest request, StreamObserver<DaemonStatusReply> to) {
                         to.onNext(DaemonStatusReply.newBuilder()
-                                .setVersion("2.0.0")
+                                .setVersion("3.0.0")
                                 .build());
                         to.onCompleted();
                     }
@@ -75,18 +75,18 @@ class ResponseFieldFilterTest {
     @Test
     void aClientGetsTheFieldsOfItsFormat() {
         assertThat(tasks(reading(ReaderFormat.NEWEST))).isEqualTo(TASKS);
-        assertThat(tasks(reading(13))).isNotEqualTo(TASKS).isEqualTo(FieldFormats.withoutNewerFields(TASKS, 13));
-        assertThat(tasks(channel)).isEqualTo(tasks(reading(13)));
+        assertThat(tasks(reading(14))).isNotEqualTo(TASKS).isEqualTo(FieldFormats.withoutNewerFields(TASKS, 14));
+        assertThat(tasks(channel)).isEqualTo(tasks(reading(14)));
     }
 
     @Test
     void anOlderCliGetsOnlyTheDaemonsStatus() {
-        assertThatThrownBy(() -> tasks(reading(12)))
-                .hasMessageContaining("FAILED_PRECONDITION: this CLI is older than 1.5.0");
-        assertThat(DaemonGrpc.newBlockingStub(reading(12))
+        assertThatThrownBy(() -> tasks(reading(13)))
+                .hasMessageContaining("FAILED_PRECONDITION: this CLI is older than 2.0.0");
+        assertThat(DaemonGrpc.newBlockingStub(reading(13))
                         .status(DaemonStatusRequest.getDefaultInstance())
                         .getVersion())
-                .isEqualTo("2.0.0");
+                .isEqualTo("3.0.0");
     }
 
     private Channel reading(int format) {

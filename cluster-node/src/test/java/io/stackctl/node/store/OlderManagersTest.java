@@ -28,7 +28,7 @@ class OlderManagersTest {
 
             assertThat(leader.quorum().transferLeadership(upgraded.peer(), Duration.ofMillis(500)))
                     .isFalse();
-            assertThat(upgraded.store().upgradeProblem().orElseThrow()).contains("Install 1.5.0", "a3896ce");
+            assertThat(upgraded.store().upgradeProblem().orElseThrow()).contains("Install 2.0.0", "bc34167");
             group.restoreElectionTimeout();
             group.write(1);
             group.awaitAgreement();
@@ -65,7 +65,7 @@ class OlderManagersTest {
         }
     }
 
-    /** 1.5.0 does not announce its format, and a restarted manager has no state until there is a leader. */
+    /** A restarted manager has no state until there is a leader. */
     @Test
     void aLogInTheMinimumFormatMakesEveryVoteCount() throws Exception {
         try (var group = new RaftGroup(directory, 2, SnapshotRule.DEFAULT)) {

@@ -40,7 +40,8 @@ class ReleasedDataTest {
         "15e10af, 10, 5",
         "636efe1, 11, 5",
         "2f5b746, 12, 5",
-        "a3896ce, 13, 5"
+        "a3896ce, 13, 5",
+        "bc34167, 14, 5"
     })
     void theLogAndTheBackupHoldTheCluster(String release, int format, int services) throws Exception {
         ClusterState backup = ReleasedSamples.backup(release);
@@ -67,6 +68,21 @@ class ReleasedDataTest {
                 assertThat(state.backupRepositories().keys()).containsExactly("main");
             }
         }
+    }
+
+    @Test
+    void theLogAndTheBackupHoldEachKindOfMount() throws Exception {
+        ClusterState backup = ReleasedSamples.backup(ReleasedSamples.STORAGE);
+        var manager = new Peer(backup.nodes().keys().findFirst().orElseThrow(), 1);
+        ClusterState replayed =
+                replay(ReleasedSamples.unpack(ReleasedSamples.STORAGE, "node.tar.gz", directory), manager);
+
+        assertAgentKeepsItsTasks(directory, manager.node(), replayed);
+        assertThat(replayed.specs()).isEqualTo(backup.specs());
+        assertThat(replayed.configs()).isEqualTo(backup.configs());
+        assertThat(replayed.volumes()).isEqualTo(backup.volumes());
+        assertThat(replayed.volumes().keys())
+                .contains("shop_kept.1.store", "shop_displaced.1.store", "shop_overlap.1.store");
     }
 
     @Test

@@ -22,6 +22,9 @@ public final class ReleasedSamples {
     /** Three managers of 1.5.0. The other samples have one node. */
     public static final String CLUSTER = "a3896ce-cluster";
 
+    /** Anonymous volumes, single files and a host directory of 2.0.0, with the engine's volumes. */
+    public static final String STORAGE = "bc34167-storage";
+
     /** Deriving a backup's key is slow on purpose. */
     private static final Map<String, ClusterState> BACKUPS = new ConcurrentHashMap<>();
 

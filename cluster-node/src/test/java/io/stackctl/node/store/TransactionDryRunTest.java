@@ -8,44 +8,42 @@ import io.stackctl.cluster.ClusterSettings;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.Transaction;
-import io.stackctl.cluster.reason.Advice;
-import io.stackctl.cluster.reason.WaitReason;
 import io.stackctl.fixtures.RandomRecords;
 import io.stackctl.wire.DecodeException;
 import io.stackctl.wire.FieldFormats;
 import io.stackctl.wire.TaskCodec;
-import io.stackctl.wire.TransactionCodec;
+import io.stackctl.wire.proto.TaskMessage;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** A transaction that must not enter the Raft log is detected beforehand. */
 class TransactionDryRunTest {
-    private static TransactionDryRun rehearse(int format, Map<String, String> storage) throws DecodeException {
-        var task = TaskCodec.fromMessage(FieldFormats.withoutNewerFields(
-                TaskCodec.toMessage(RandomRecords.full(new Random(1)).next(Task.class)), 13));
-
+    private static TransactionDryRun rehearse(int format, TaskMessage task) throws DecodeException {
         var state = ClusterState.EMPTY;
         state = state.with(new Change.PutSettings(state.settings().withFormat(format)));
-        var put = new Change.PutTask(task.reporting(task.status().withWrittenStorage(new TreeMap<>(storage))));
+        var put = new Change.PutTask(TaskCodec.fromMessage(task));
         return TransactionDryRun.of(
                 state, new Transaction(state.revision(), Instant.EPOCH, "test", List.of(), List.of(put), List.of()));
     }
 
     @Test
     void aFieldThatNotEveryManagerReadsIsRefusedWithTheRemedy() throws DecodeException {
-        assertThat(rehearse(13, Map.of("/data", "v1")))
+        int previous = LogFormat.HIGHEST - 1;
+        var task = TaskCodec.toMessage(RandomRecords.full(new Random(1)).next(Task.class));
+        String field = FieldFormats.newerField(task, previous).orElseThrow();
+
+        assertThat(rehearse(previous, task))
                 .isInstanceOfSatisfying(
                         TransactionDryRun.Failed.class,
                         failed -> assertThat(failed.outcome().toString())
-                                .contains("Status.written_storage", "upgrade the daemon on all managers first"));
-        assertThat(rehearse(13, Map.of())).isInstanceOf(TransactionDryRun.Passed.class);
-        assertThat(rehearse(14, Map.of("/data", "v1"))).isInstanceOf(TransactionDryRun.Passed.class);
+                                .contains(field, "upgrade the daemon on all managers first"));
+        assertThat(rehearse(previous, FieldFormats.withoutNewerFields(task, previous)))
+                .isInstanceOf(TransactionDryRun.Passed.class);
+        assertThat(rehearse(LogFormat.HIGHEST, task)).isInstanceOf(TransactionDryRun.Passed.class);
     }
 
     /** A single manager initializes the cluster, and it can read its own format. */
@@ -68,32 +66,5 @@ class TransactionDryRunTest {
                         state,
                         new Transaction(state.revision(), Instant.EPOCH, "found", List.of(), List.of(put), List.of())))
                 .isInstanceOf(TransactionDryRun.Passed.class);
-    }
-
-    @Test
-    void format13StoresARefinedSentenceAsItsTextInsteadOfRefusingIt() throws DecodeException {
-        var advice = Advice.of("volume a is on node n", "bring it back; or forget it");
-        assertThat(storedAdvice(14, advice)).isEqualTo(advice);
-        assertThat(storedAdvice(13, advice))
-                .isEqualTo(Advice.of("volume a is on node n; bring it back", "or forget it"));
-    }
-
-    private static Advice storedAdvice(int format, Advice advice) throws DecodeException {
-        var state = ClusterState.EMPTY.with(new Change.PutSettings(ClusterSettings.INITIAL.withFormat(format)));
-        var task = TaskCodec.fromMessage(FieldFormats.withoutNewerFields(
-                TaskCodec.toMessage(RandomRecords.full(new Random(1)).next(Task.class)), 13));
-        var put = new Change.PutTask(task.withWaitReason(new WaitReason.Volume(advice)));
-        var passed = (TransactionDryRun.Passed) TransactionDryRun.of(
-                state, new Transaction(state.revision(), Instant.EPOCH, "test", List.of(), List.of(put), List.of()));
-
-        assertThat(LogFormat.decode(passed.entry().toArray())).isEqualTo(passed.transaction());
-        assertThat(FieldFormats.newerField(TransactionCodec.toMessage(passed.transaction()), format))
-                .isEmpty();
-        return ((WaitReason.Volume) passed.after()
-                        .tasks()
-                        .get(task.key())
-                        .flatMap(Task::waitReason)
-                        .orElseThrow())
-                .advice();
     }
 }

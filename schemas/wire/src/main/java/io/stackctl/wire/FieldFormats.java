@@ -4,14 +4,12 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.stackctl.wire.proto.FieldFormatOptions;
-import io.stackctl.wire.proto.RolloutMessage;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Predicate;
 
 /**
  * Finds and removes fields that were added in later Raft log formats, which the proto files mark with {@code (since)}.
@@ -69,38 +67,24 @@ public final class FieldFormats {
     }
 
     /** Returns the message without the fields that readers of {@code format} do not know. */
-    public static <M extends Message> M withoutNewerFields(M message, int format) {
-        return strip(message, format, _ -> true);
-    }
-
-    /** Removes only the newer fields that refine a sentence. Removing any other field would lose data. */
-    public static <M extends Message> M withoutNewerRefinements(M message, int format) {
-        return strip(message, format, field -> field.getOptions().getExtension(FieldFormatOptions.refinesText));
-    }
-
-    /** Removes only the newer marks of unset rollout settings, which then keep swarm's defaults. */
-    public static <M extends Message> M withoutNewerRolloutDefaults(M message, int format) {
-        return strip(message, format, field -> field.getContainingType().equals(RolloutMessage.getDescriptor()));
-    }
-
     @SuppressWarnings("unchecked") // A message's builder builds a message of the same type.
-    private static <M extends Message> M strip(M message, int format, Predicate<FieldDescriptor> removable) {
+    public static <M extends Message> M withoutNewerFields(M message, int format) {
         if (find(message, format, "").isEmpty()) {
             return message;
         }
         Message.Builder builder = message.toBuilder();
         for (var entry : message.getAllFields().entrySet()) {
             var field = entry.getKey();
-            if (since(field) > format && removable.test(field)) {
+            if (since(field) > format) {
                 builder.clearField(field);
             } else if (field.getJavaType() == FieldDescriptor.JavaType.MESSAGE
                     && newest(field.getMessageType()) > format) {
                 if (field.isRepeated()) {
                     builder.clearField(field);
                     children(field, entry.getValue())
-                            .forEach(child -> builder.addRepeatedField(field, strip(child, format, removable)));
+                            .forEach(child -> builder.addRepeatedField(field, withoutNewerFields(child, format)));
                 } else {
-                    builder.setField(field, strip((Message) entry.getValue(), format, removable));
+                    builder.setField(field, withoutNewerFields((Message) entry.getValue(), format));
                 }
             }
         }

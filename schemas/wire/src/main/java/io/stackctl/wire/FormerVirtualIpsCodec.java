@@ -21,7 +21,7 @@ import java.util.TreeMap;
 final class FormerVirtualIpsCodec {
     private static final SpecVersion VERSION = new SpecVersion(Long.MAX_VALUE);
 
-    /** A manager of format 13 stores this like any other spec, so it must be valid and refer to nothing. */
+    /** It is encoded like any other spec, so it must be valid and refer to nothing. */
     private static final ServiceSpec CARRIER = NewService.of("former-virtual-ips", "scratch");
 
     private FormerVirtualIpsCodec() {}

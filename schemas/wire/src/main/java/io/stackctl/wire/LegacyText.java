@@ -10,7 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Recovers typed facts from the sentences in stored data and in the messages of 1.5.0. Only this class and {@link
+ * Recovers typed facts from the sentences in stored data, and in messages whose sentence says all. Only this class and {@link
  * LegacyTaskText} may interpret stackctl's own text, and only codecs call them, for a message that lacks the typed field.
  *
  * <p>The sentences here are a stored format. Do not share them with the code that renders text, and never change them.

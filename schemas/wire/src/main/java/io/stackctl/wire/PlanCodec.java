@@ -255,13 +255,14 @@ public final class PlanCodec {
                         message.getScaled().getFrom(), message.getScaled().getTo());
             case TASKS_REPLACED -> {
                 var replaced = message.getTasksReplaced();
+                boolean hasReason = replaced.hasDefaultReason()
+                        && replaced.getDefaultReason() != OrderReasonMessage.ORDER_REASON_OLDER_NODE;
                 yield new Effect.TasksReplaced(
                         replaced.getTasks(),
                         replaced.getStartFirst() ? Rollout.Order.START_FIRST : Rollout.Order.STOP_FIRST,
                         replaced.getParallelism(),
                         replaced.getForcedStopFirst(),
-                        Decoding.when(
-                                replaced.hasDefaultReason(), replaced.getDefaultReason(), ORDER_REASON::fromMessage));
+                        Decoding.when(hasReason, replaced.getDefaultReason(), ORDER_REASON::fromMessage));
             }
             case EFFECT_NOT_SET -> throw DecodeException.fromNewerVersion("an unknown effect of a change");
         };
@@ -286,24 +287,6 @@ public final class PlanCodec {
                 Decoding.when(message.hasAfter(), message.getAfter()),
                 message.getHidden(),
                 message.getReplacesTasks(),
-                message.getKind() == FieldKindMessage.FIELD_KIND_UNSPECIFIED
-                        ? idInFormat13(message.getField())
-                        : new FieldId(FIELD_KIND.fromMessage(message.getKind()), message.getKindName()));
-    }
-
-    /** These are the paths that 1.5.0 sends, whatever this version displays. */
-    private static FieldId idInFormat13(String path) {
-        String name = path.substring(path.indexOf(' ') + 1);
-        if (path.startsWith("secrets ")) {
-            return FieldId.secret(name);
-        }
-        if (path.startsWith("configs ")) {
-            return FieldId.config(name);
-        }
-        return switch (path) {
-            case "image" -> FieldId.IMAGE;
-            case "ended tasks" -> FieldId.ENDED_TASKS;
-            default -> FieldId.OTHER;
-        };
+                new FieldId(FIELD_KIND.fromMessage(message.getKind()), message.getKindName()));
     }
 }

@@ -42,7 +42,7 @@ public final class StatusCodec {
                         .setPort(binding.port())
                         .setAddress(binding.address()));
         status.typedError().ifPresent(error -> TaskReasonCodec.write(error, message));
-        // Managers and clients of format 13 know an ignored failure only as a warning with a mark.
+        // Since format 13, an ignored failure is encoded as a warning with a mark.
         List<TaskWarning> warnings = status.shownWarnings();
         if (status.failureIgnored()) {
             message.addIgnoredFailures(0);

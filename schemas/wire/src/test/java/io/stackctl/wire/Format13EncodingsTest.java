@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Typed fields that 1.5.0 encodes as something else. Its managers and agents must read them, and the reverse. */
+/** Typed fields that 1.5.0 encoded as something else. Stored data and the messages of 2.0.0 have the same encoding. */
 class Format13EncodingsTest {
     private static final ServiceSpec WEB = NewService.of("web", "nginx");
 

@@ -37,13 +37,10 @@ class LegacyAdviceTest {
                 new ConditionReport(Map.of(Kind.DISK_LOW, Advice.of("/a is full", "free space; then wait")), Set.of());
         var misleading = new ConditionReport(Map.of(Kind.DISK_LOW, Advice.of("/a; b is full", "free space")), Set.of());
 
-        assertThat(FieldFormats.newerField(plain.toMessage(), 13)).isEmpty();
+        assertThat(plain.toMessage().getProblems(0).hasProblemLength()).isFalse();
         assertThat(ConditionReport.fromMessage(plain.toMessage())).isEqualTo(plain);
         assertThat(ConditionReport.fromMessage(misleading.toMessage())).isEqualTo(misleading);
-        assertThat(FieldFormats.withoutNewerFields(misleading.toMessage(), 13)
-                        .getProblems(0)
-                        .getMessage())
-                .isEqualTo("/a; b is full; free space");
+        assertThat(misleading.toMessage().getProblems(0).getMessage()).isEqualTo("/a; b is full; free space");
     }
 
     @Test
@@ -54,7 +51,7 @@ class LegacyAdviceTest {
             var reply = DiagnoseReply.newBuilder();
             ViolationCodec.write(violations, reply);
             assertThat(ViolationCodec.read(reply.build())).isEqualTo(violations);
-            assertThat(FieldFormats.newerField(reply.build(), 13).isPresent()).isEqualTo(violations.contains(reworded));
+            assertThat(reply.getViolationProblemLengthsCount() > 0).isEqualTo(violations.contains(reworded));
         }
     }
 }

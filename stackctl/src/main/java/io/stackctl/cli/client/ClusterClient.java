@@ -156,11 +156,10 @@ public final class ClusterClient implements AutoCloseable {
 
     /**
      * Makes this client's deploys and removals count as started now. The managers refuse such a deploy if it would undo a command that
-     * started later, so call this before anything that builds or waits. Managers of 1.5.0 keep no such order.
+     * started later, so call this before anything that builds or waits.
      */
     public void markStart(String stack) throws ClusterException, InterruptedException {
-        ListStackLocksReply reply = listLocks(stack);
-        start = reply.hasCommandStart() ? Optional.of(reply.getCommandStart()) : Optional.empty();
+        start = Optional.of(listLocks(stack).getCommandStart());
     }
 
     /**

@@ -1,24 +1,17 @@
 package io.stackctl.cli.client;
 
-import io.stackctl.cluster.Feature;
 import io.stackctl.cluster.Node;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds the managers that lack a feature. Ignores those with format 0, which have not reported their node description yet. */
+/** Finds the oldest manager. Ignores those with format 0, which have not reported their node description yet. */
 public final class ManagerFormats {
     private ManagerFormats() {}
 
     public static Optional<Node> oldest(List<Node> nodes) {
         return describedManagers(nodes).min(Comparator.comparingInt(ManagerFormats::of));
-    }
-
-    public static Optional<Node> firstWithout(Feature feature, List<Node> nodes) {
-        return describedManagers(nodes)
-                .filter(node -> !feature.existsIn(of(node)))
-                .findFirst();
     }
 
     public static int of(Node manager) {

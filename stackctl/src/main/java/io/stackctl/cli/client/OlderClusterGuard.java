@@ -51,7 +51,7 @@ final class OlderClusterGuard implements ClientInterceptor {
             return call;
         }
         Optional<String> tooOld = ManagerFormats.of(oldest.get()) < Feature.MINIMUM_FORMAT
-                ? tooOld(managers, next, options)
+                ? tooOld(managers, next, options).or(() -> openGate(method, managers))
                 : Optional.empty();
         return new SimpleForwardingClientCall<>(call) {
             @Override
@@ -63,15 +63,10 @@ final class OlderClusterGuard implements ClientInterceptor {
                                             + ", the oldest release that this CLI can change. Nothing was changed. Use the cluster's own version of the CLI, or upgrade the cluster; see docs/upgrading.md")
                             .asRuntimeException();
                 }
-                super.sendMessage(request instanceof Message message ? checked(message) : request);
-            }
-
-            // Nobody asked for the newer defaults, so they wait for the upgrade instead of failing the request.
-            @SuppressWarnings("unchecked") // Removing fields keeps the type.
-            private Q checked(Message request) {
-                Message sent = FieldFormats.withoutNewerRolloutDefaults(request, ManagerFormats.of(oldest.get()));
-                check(sent, oldest.get());
-                return (Q) sent;
+                if (request instanceof Message message) {
+                    check(message, oldest.get());
+                }
+                super.sendMessage(request);
             }
         };
     }
@@ -106,6 +101,20 @@ final class OlderClusterGuard implements ClientInterceptor {
                         .toList())
                 .filter(leader -> ManagerFormats.of(leader) < Feature.MINIMUM_FORMAT)
                 .map(leader -> "the leader, " + leader.description().hostname() + ",");
+    }
+
+    /**
+     * Names a manager that keeps a leader of 2.0.0 from refusing the hazards of a deploy, by holding the cluster below the
+     * minimum format. A later leader raises the format.
+     */
+    private static Optional<String> openGate(MethodDescriptor<?, ?> method, Managers managers) {
+        boolean leaderRaisesFormat = managers.nodes().stream()
+                .anyMatch(node -> node.id().value().equals(managers.leader())
+                        && ManagerFormats.of(node) > Feature.MINIMUM_FORMAT);
+        return ManagerFormats.oldest(managers.nodes())
+                .filter(_ -> !leaderRaisesFormat
+                        && String.valueOf(method.getBareMethodName()).startsWith("Deploy"))
+                .map(oldest -> "manager " + oldest.description().hostname());
     }
 
     /** Lists the managers with a stale read that needs no quorum. If that fails, there are none; the actual request then reports the cause. */

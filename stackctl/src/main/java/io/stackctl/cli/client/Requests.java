@@ -70,24 +70,6 @@ public final class Requests {
                     source);
         }
 
-        /** Returns a copy that the managers refuse unless it has this plan. */
-        public Deploy withPlan(String id) {
-            return withSettings(new DeploySettings(
-                    id,
-                    settings.onFailure(),
-                    settings.revisionsToKeep(),
-                    settings.canary(),
-                    settings.inheritsPorts(),
-                    settings.renewAnonymousVolumes(),
-                    settings.timeout(),
-                    settings.strictImages(),
-                    settings.skippedServices(),
-                    settings.statedRollbackOrders(),
-                    settings.accepted(),
-                    settings.inputs(),
-                    settings.start()));
-        }
-
         public Deploy withMessage(String other) {
             return new Deploy(
                     stack,

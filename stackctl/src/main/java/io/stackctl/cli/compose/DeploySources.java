@@ -5,7 +5,6 @@ import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.DeploySource;
 import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.framework.CommandException;
-import io.stackctl.cluster.Feature;
 import io.stackctl.cluster.SourceRepository;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
@@ -15,29 +14,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.stream.Stream;
 
-/** Finds out where a deploy comes from, for managers that understand it. */
+/** Finds out where a deploy comes from. */
 final class DeploySources {
     private DeploySources() {}
 
-    /**
-     * @param directory the absolute directory of the first compose file
-     * @param projectFormat for a project, the format of the oldest manager
-     */
-    static DeploySource find(SharedConnection connection, String stack, Path directory, OptionalInt projectFormat)
+    /** {@code directory} is the absolute directory of the first compose file. */
+    static DeploySource find(SharedConnection connection, String stack, Path directory, boolean isProject)
             throws CommandException, ClusterException, InterruptedException {
-        Checkout checkout = Checkout.NONE;
         Optional<GitClone> clone = GitClone.containing(directory);
-        if (clone.isPresent()) {
-            var client = connection.client();
-            int format = projectFormat.isPresent() ? projectFormat.getAsInt() : StackInput.lowestManagerFormat(client);
-            if (Feature.HAZARDS.existsIn(format)) {
-                checkout = checkout(clone.get(), client, stack);
-            }
-        }
-        return Feature.HAZARDS.existsIn(projectFormat.orElse(0))
+        Checkout checkout = clone.isPresent() ? checkout(clone.get(), connection.client(), stack) : Checkout.NONE;
+        return isProject
                 ? new DeploySource(checkout, hostName(), directory.toString())
                 : new DeploySource(checkout, "", "");
     }

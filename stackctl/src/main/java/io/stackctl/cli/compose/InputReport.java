@@ -1,13 +1,11 @@
 package io.stackctl.cli.compose;
 
 import io.stackctl.cli.client.ClusterClient;
-import io.stackctl.cli.client.ManagerFormats;
 import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cluster.DeployInput;
 import io.stackctl.cluster.DeployInput.Kind;
-import io.stackctl.cluster.Feature;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.compose.InputTrace;
 import io.stackctl.plan.OverrideEvidence;
@@ -51,14 +49,9 @@ public final class InputReport {
         this.names = new InputNames(composeFiles.getFirst(), context.environment());
     }
 
-    /** Returns the report for the services of {@code stack}, which is empty until every manager can store it. */
+    /** Returns the report for the services of {@code stack}. */
     ReportedInputs complete(ClusterClient client, StackSpec stack) throws ClusterException, InterruptedException {
-        boolean supported = ManagerFormats.oldest(client.managers().nodes())
-                .filter(oldest -> Feature.HAZARDS.existsIn(ManagerFormats.of(oldest)))
-                .isPresent();
-        if (!supported) {
-            return ReportedInputs.NONE;
-        }
+
         stack.services().forEach(spec -> add(spec.name().substring(stack.name().length() + 1)));
         // With a single file, nothing can have taken the place of another, so the history is not needed.
         Optional<StackRevision> current =

@@ -38,7 +38,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -271,8 +270,7 @@ public final class StackInput {
         var locations = new TreeMap<String, SourceLocation>();
         file.services().forEach((name, service) -> locations.put(name, DiagnosticAnnotations.location(service.span())));
         locations.keySet().removeIf(name -> skipped.contains(stack + "_" + name));
-        var source = DeploySources.find(
-                connection, stack, directory, isProject() ? OptionalInt.of(target.format()) : OptionalInt.empty());
+        var source = DeploySources.find(connection, stack, directory, isProject());
         var request = new Requests.Deploy(
                 spec,
                 secrets,

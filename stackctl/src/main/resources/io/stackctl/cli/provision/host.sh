@@ -228,7 +228,7 @@ install_node() {
   fi
   if [ "$(daemon info --format '{{.Swarm.LocalNodeState}}' 2>/dev/null)" = active ]; then
     [ "$(installed_version)" != "$version" ] || [ -n "$changes_kind" ] || set -- systemctl restart stackd
-    # The package lets only a single node skip 1.5.0.
+    # The package lets only a single node skip 2.0.0.
     [ "$(daemon node ls --quiet 2>/dev/null | wc -l)" != 1 ] || export STACKCTL_ONLY_NODE=yes
     # Without this list, the package would start the old daemon once more to ask it.
     STACKCTL_NODE_VERSIONS=$(daemon node ls --format '{{.Hostname}} {{.Version}}' 2>/dev/null) || true

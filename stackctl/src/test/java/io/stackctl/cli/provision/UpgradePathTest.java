@@ -17,14 +17,14 @@ class UpgradePathTest {
 
     @Test
     void anOlderNodeAmongSeveralIsNamed() {
-        assertThatThrownBy(() -> UpgradePath.check(List.of(node("a", 13), node("b", 12))))
-                .hasMessageContainingAll("older than 1.5.0: b (b)", "Nothing was changed", "a3896ce", "node demote");
+        assertThatThrownBy(() -> UpgradePath.check(List.of(node("a", 14), node("b", 13))))
+                .hasMessageContainingAll("older than 2.0.0: b (b)", "Nothing was changed", "bc34167", "node demote");
     }
 
     @Test
     void aSingleNodeOfAnyReleaseAndAnInterruptedUpgradePass() {
         assertThatCode(() -> UpgradePath.check(List.of(node("a", 1)))).doesNotThrowAnyException();
-        assertThatCode(() -> UpgradePath.check(List.of(node("a", 13), node("b", 14))))
+        assertThatCode(() -> UpgradePath.check(List.of(node("a", 14), node("b", 15))))
                 .doesNotThrowAnyException();
     }
 }

@@ -4,12 +4,10 @@ import static io.stackctl.simulation.operator.DefaultOrderEdit.SERVER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.Change;
-import io.stackctl.cluster.Feature;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.HealthResults;
 import io.stackctl.cluster.reason.ListeningPorts;
-import io.stackctl.fixtures.NodeBuilder;
 import io.stackctl.fixtures.SpecBuilder;
 import io.stackctl.outage.Outage;
 import io.stackctl.plan.Effect;
@@ -127,14 +125,6 @@ class DefaultOrderTest {
         hidePorts(HealthResults.PASSED);
 
         release(disabled ? SERVER.withContainer(SERVER.container().withHealthcheck(Healthcheck.OFF)) : SERVER, reason);
-    }
-
-    @Test
-    void anOlderNodeStopsFirst() {
-        deploy(SERVER);
-        changeNode(node -> NodeBuilder.withLogFormat(node, Feature.MINIMUM_FORMAT));
-
-        release(SERVER, OrderReason.OLDER_NODE);
     }
 
     @Test

@@ -3,7 +3,6 @@ package io.stackctl.simulation.operator;
 import com.google.protobuf.ByteString;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
-import io.stackctl.cluster.Feature;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.RequestId;
 import io.stackctl.cluster.Service;
@@ -195,8 +194,7 @@ public final class Handlers {
                 && RequestReader.read(message.build(), state).preview(state) instanceof Planned.Accepted(var plan)) {
             var deployed = query(RequestReader.read(message.setPlanId(plan.id()).build(), state));
             // A reviewed plan is no consent, and the operator accepts only the hazards about data.
-            boolean announced = Feature.HAZARDS.existsIn(state.settings().format())
-                    && !plan.hazards().stream().map(Hazard::kind).allMatch(HazardModel.KINDS::contains);
+            boolean announced = !plan.hazards().stream().map(Hazard::kind).allMatch(HazardModel.KINDS::contains);
             Violation.unless(deployed.isPresent() || announced, "the plan that diff showed is refused: %s", refusal);
             Violation.unless(deployed.isEmpty() || !announced, "the hazards that diff showed pass: %s", plan.hazards());
             return deployed;

@@ -2,7 +2,6 @@ package io.stackctl.simulation.operator;
 
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
-import io.stackctl.cluster.Feature;
 import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.Node;
 import io.stackctl.plan.Hazard;
@@ -43,9 +42,7 @@ record HazardModel(World world, ClusterState before, List<ServiceSpec> requested
                     "a correct edit is refused: %s",
                     hazard);
         }
-        if (!Feature.HAZARDS.existsIn(before.settings().format())) {
-            return;
-        }
+
         List<String> tokens = refused.stream().map(Hazard::token).toList();
         for (Change change : changes) {
             if (change instanceof Change.PutSpec(var _, var spec)

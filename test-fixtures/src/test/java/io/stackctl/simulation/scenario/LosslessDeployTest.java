@@ -3,16 +3,13 @@ package io.stackctl.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.compose.ComposeDialect;
-import io.stackctl.plan.DeployOptions;
-import io.stackctl.plan.Planned;
-import io.stackctl.plan.Refusal;
 import io.stackctl.plan.StackPlan;
 import io.stackctl.wire.proto.DeployRequest;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Checks which edits are losses: a plan announces them, and a request for any lossless plan is refused. */
+/** Checks which edits are losses, which a plan announces. */
 class LosslessDeployTest {
     private static final String CONTENTS = """
             services:
@@ -92,15 +89,19 @@ class LosslessDeployTest {
     }
 
     private StackPlan lossy(DeployRequest.Builder request) {
-        assertThat(cluster.diff(request.clone().setPlanId(DeployOptions.ANY_LOSSLESS_PLAN)))
-                .isInstanceOfSatisfying(
-                        Planned.Refused.class,
-                        refused -> assertThat(refused.reasons()).singleElement().isInstanceOf(Refusal.StalePlan.class));
-        return ComposeCluster.accepted(cluster.diff(request));
+        StackPlan plan = ComposeCluster.accepted(cluster.diff(request));
+        assertThat(announcesLoss(plan)).as("%s", plan).isTrue();
+        return plan;
     }
 
     private StackPlan lossless(DeployRequest.Builder request) {
-        return ComposeCluster.accepted(cluster.diff(request.clone().setPlanId(DeployOptions.ANY_LOSSLESS_PLAN)));
+        StackPlan plan = ComposeCluster.accepted(cluster.diff(request));
+        assertThat(announcesLoss(plan)).as("%s", plan).isFalse();
+        return plan;
+    }
+
+    private static boolean announcesLoss(StackPlan plan) {
+        return !plan.dataLoss().isEmpty() || plan.warnings().stream().anyMatch(warning -> warning.contains(" loses "));
     }
 
     private DeployRequest.Builder project(String file) {

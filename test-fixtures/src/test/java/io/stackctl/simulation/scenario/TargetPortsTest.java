@@ -42,6 +42,7 @@ import io.stackctl.view.Frontend;
 import io.stackctl.view.ViewGuard;
 import io.stackctl.wire.DecodeException;
 import io.stackctl.wire.FieldFormats;
+import io.stackctl.wire.ReaderFormat;
 import io.stackctl.wire.TaskCodec;
 import java.time.Duration;
 import java.util.List;
@@ -298,7 +299,7 @@ class TargetPortsTest {
         assertThat(serving()).isEqualTo(tasks);
     }
 
-    /** An agent of version 1.5.0 sends such reports at the start of each session, and after a restart. */
+    /** An agent that cannot see a task's ports sends such reports. */
     @Test
     void aReportWithoutPortsDoesNotReleaseAHeldReplacement() {
         Task held = holdAReplacement();
@@ -310,7 +311,7 @@ class TargetPortsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {13, 14})
+    @ValueSource(ints = {Feature.MINIMUM_FORMAT, ReaderFormat.NEWEST})
     void aHoldOutlastsReconnectsRestartsAndLeaderChanges(int format) throws DecodeException {
         useFormat(format);
         Task held = holdAReplacement();
@@ -339,7 +340,7 @@ class TargetPortsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {13, 14})
+    @ValueSource(ints = {Feature.MINIMUM_FORMAT, ReaderFormat.NEWEST})
     void aTaskWhoseAgentAwaitsItsPortIsNotHeld(int format) throws DecodeException {
         useFormat(format);
         begin(NEW, tcp(8080, 80));
@@ -349,8 +350,7 @@ class TargetPortsTest {
 
         assertThat(task.phase()).isEqualTo(Phase.STARTING);
         assertThat(task.status().held()).isFalse();
-        assertThat(task.status().ports().closed())
-                .isEqualTo(Feature.TASK_HOLDS.existsIn(format) ? List.of(80) : List.of());
+        assertThat(task.status().ports().closed()).isEqualTo(List.of(80));
     }
 
     private void useFormat(int format) {

@@ -4,7 +4,6 @@ import io.grpc.StatusException;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.stackctl.cluster.ClusterState;
-import io.stackctl.cluster.Feature;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.RequestId;
 import io.stackctl.cluster.Revision;
@@ -181,7 +180,7 @@ public final class ControlService extends ControlGrpc.ControlImplBase {
                 locks.awaitsRollout(message.getLockToken());
                 return reply;
             } catch (StatusException | DecodeException refused) {
-                // The CLI of 1.5.0 does not report its refusals.
+                // A client reports only the failures from before it has sent its deploy.
                 if (isRelease) {
                     rememberRefusal(message.getStack().getName());
                 }
@@ -267,10 +266,8 @@ public final class ControlService extends ControlGrpc.ControlImplBase {
         Replies.respond(observer, () -> {
             var reply = ListStackLocksReply.newBuilder();
             locks.queue(message.getStack()).forEach(holder -> reply.addClaims(holder.toMessage()));
-            if (Feature.COMMAND_ORDER.existsIn(publisher.state().settings().format())) {
-                reply.setCommandStart(CommandOrderCodec.toMessage(starts.next()));
-            }
-            return reply.build();
+            return reply.setCommandStart(CommandOrderCodec.toMessage(starts.next()))
+                    .build();
         });
     }
 

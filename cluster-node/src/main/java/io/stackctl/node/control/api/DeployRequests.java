@@ -4,7 +4,6 @@ import com.google.protobuf.ByteString;
 import io.stackctl.cluster.Bytes;
 import io.stackctl.cluster.CanarySize;
 import io.stackctl.cluster.ClusterState;
-import io.stackctl.cluster.Feature;
 import io.stackctl.cluster.RequestId;
 import io.stackctl.cluster.reason.RevisionOrigin;
 import io.stackctl.node.control.registry.ImageDigests;
@@ -21,7 +20,6 @@ import io.stackctl.plan.rules.TemplateRules;
 import io.stackctl.spec.ConfigSpec;
 import io.stackctl.spec.ContentVersion;
 import io.stackctl.spec.SecretSpec;
-import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.StackSpec;
 import io.stackctl.spec.archive.ArchiveConfigs;
 import io.stackctl.spec.archive.InvalidArchive;
@@ -71,7 +69,7 @@ final class DeployRequests {
     static Decoded read(DeployRequest message, ClusterState state, ImageDigests shared) throws DecodeException {
         var vault = new ContentVault(state.settings().contentKey().orElseThrow());
         var sentCredentials = RequestCredentials.of(state, Pairs.fromMessages(message.getRegistryAuthList()));
-        var stack = storable(SpecCodec.fromMessage(message.getStack()), state);
+        var stack = SpecCodec.fromMessage(message.getStack());
         RequestLimits.check(stack, state);
         var digests = shared.forCommand(message.getCommandId(), stack, state);
         digests.prefetch(stack, message.getResolveImage(), state, sentCredentials);
@@ -86,15 +84,6 @@ final class DeployRequests {
                 new DeployRequests(vault, registryCredentials).request(message, resolved.spec()),
                 unchecked,
                 imageFailure(message, resolved, state));
-    }
-
-    /** Until every manager can store that a setting is unset, it keeps swarm's default. */
-    private static StackSpec storable(StackSpec stack, ClusterState state) {
-        return Feature.UNSET_ROLLOUT_SETTINGS.existsIn(state.settings().format())
-                ? stack
-                : stack.withServices(stack.services().stream()
-                        .map(ServiceSpec::withSwarmDefaults)
-                        .toList());
     }
 
     /** {@code --resolve-image changed} consents to the recorded digests, and a retry must get its original response. */

@@ -36,8 +36,8 @@ final class NodeReports {
     }
 
     /**
-     * A Hello message omits the fields that were added after the minimum format, and that of a 1.5.0 agent those added
-     * after the first format. A daemon that was not downgraded sends its full description right afterward. Keep the
+     * A Hello message omits the fields that were added after the agent's minimum format, and a daemon that has just started
+     * may not know its data path yet. A daemon that was not downgraded sends its full description right afterward. Keep the
      * known values until then, or every new session would briefly disconnect the node from the overlay networks.
      */
     private static Node.Description mergeHello(Node.Description existing, Node.Description hello) {
@@ -128,7 +128,7 @@ final class NodeReports {
             var reported = report.problems().get(kind);
             if (reported != null) {
                 String message = Strings.truncate(reported.text(), NodeCondition.MAX_MESSAGE_LENGTH);
-                // Format 13 does not store where the remedy starts, so only another text is a change.
+                // Formats before 14 did not store where the remedy starts, so only another text is a change.
 
                 next.add(existing.filter(known -> known.message().equals(message))
                         .orElseGet(() -> new NodeCondition(

@@ -13,7 +13,6 @@ import io.stackctl.node.control.request.ClientCertificateRequests;
 import io.stackctl.node.control.request.HazardGate;
 import io.stackctl.plan.Consent;
 import io.stackctl.plan.TrustRuleHazards;
-import io.stackctl.policy.VolumeDeletion;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -35,10 +34,7 @@ final class FederationRequests {
             if (state.trust().isEmpty()) {
                 return refused(RequestError.Kind.CONFLICT, "this cluster has no certificates yet");
             }
-            var unsupported = VolumeDeletion.unsupported(rule.grant(), state);
-            if (unsupported.isPresent()) {
-                return refused(RequestError.Kind.CONFLICT, unsupported.get());
-            }
+
             var trust = state.trust().get();
             var rules = trust.federation().rules();
             if (rules.stream().anyMatch(other -> other.name().equals(rule.name()))) {

@@ -1,7 +1,6 @@
 package io.stackctl.node.control.probe;
 
 import io.stackctl.cluster.ClusterState;
-import io.stackctl.cluster.Feature;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.plan.Hazard;
@@ -61,7 +60,7 @@ public final class ComposeDataCheck {
     public List<Hazard> check(StackSpec stack, Client client, ClusterState state, Predicate<String> hasData)
             throws InterruptedException {
         List<NewMount> mounts = newMounts(stack, state, hasData);
-        if (mounts.isEmpty() || !Feature.HAZARDS.existsIn(state.settings().format())) {
+        if (mounts.isEmpty()) {
             return List.of();
         }
         var queries = new TreeMap<NodeId, HostQuery>();
@@ -74,9 +73,7 @@ public final class ComposeDataCheck {
                         .limit(SurveyLimits.MAX_BIND_PATHS)
                         .forEach(query::addDirectories);
             }
-            if (Feature.HAZARDS.existsIn(node.description().maxLogFormat())) {
-                queries.put(node.id(), query.build());
-            }
+            queries.put(node.id(), query.build());
         }
         var hazards = new TreeMap<String, Hazard>();
         survey.query(queries, SurveyLimits.COMPOSE_DATA_TIMEOUT).forEach((node, report) -> {

@@ -12,7 +12,6 @@ import io.stackctl.node.control.loop.RequestError;
 import io.stackctl.node.limits.ClientLimits;
 import io.stackctl.node.trust.JoinToken;
 import io.stackctl.policy.Permission;
-import io.stackctl.policy.VolumeDeletion;
 import io.stackctl.problem.ClientValidity;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,7 +43,7 @@ public final class ClientCertificateRequests {
                         RequestError.Kind.CONFLICT,
                         "the swarm's root certificate is being rotated; request the certificate again");
             }
-            var refusal = refusal(client.grant(), state).or(() -> limitRefusal(trust.get(), context));
+            var refusal = refusal(client.grant()).or(() -> limitRefusal(trust.get(), context));
             return refusal.isPresent()
                     ? new Planned.Refused<>(refusal.get())
                     : new Planned.Accepted<>(
@@ -62,10 +61,9 @@ public final class ClientCertificateRequests {
     }
 
     /** Returns why the grant cannot be stored. */
-    static Optional<RequestError> refusal(Grant grant, ClusterState state) {
+    static Optional<RequestError> refusal(Grant grant) {
         return grant.problem()
                 .or(() -> Permission.problem(grant.allowances()))
-                .or(() -> VolumeDeletion.unsupported(grant, state))
                 .map(problem -> RequestError.of(RequestError.Kind.INVALID, problem));
     }
 
@@ -79,7 +77,7 @@ public final class ClientCertificateRequests {
 
         @Override
         public Planned<List<ContentRequests.Removal>> plan(ClusterState state, Context context) {
-            var refusal = refusal(grant, state);
+            var refusal = refusal(grant);
             if (refusal.isPresent()) {
                 return new Planned.Refused<>(refusal.get());
             }

@@ -3,7 +3,6 @@ package io.stackctl.node.control.request;
 import io.stackctl.cluster.Acceptance;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
-import io.stackctl.cluster.Feature;
 import io.stackctl.cluster.Stack;
 import io.stackctl.node.control.loop.Request;
 import io.stackctl.node.control.loop.RequestError;
@@ -43,7 +42,7 @@ public record HazardGate(ClusterState before, Request.Context context, Consent c
         List<Hazard> hazards = found.stream()
                 .filter(hazard -> !context.disproven().contains(hazard.token()))
                 .toList();
-        if (hazards.isEmpty() || !Feature.HAZARDS.existsIn(before.settings().format())) {
+        if (hazards.isEmpty()) {
             return planned;
         }
         List<Hazard> unaccepted = consent.unaccepted(hazards);

@@ -13,12 +13,10 @@ import io.stackctl.node.control.loop.Request;
 import io.stackctl.node.control.loop.RequestError;
 import io.stackctl.node.limits.NodeLimits;
 import io.stackctl.plan.Consent;
-import io.stackctl.plan.Hazard;
 import io.stackctl.plan.HazardText;
 import io.stackctl.plan.PlainTextHazards;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Platform;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -97,14 +95,7 @@ public record JoinNode(
                         new Planned.Accepted<>(List.of(new Change.PutNode(newNode)), _ -> true),
                         PlainTextHazards.ofJoin(state, expected),
                         "",
-                        JoinNode::describe);
-    }
-
-    /** An older daemon shows this text, and cannot send a token. */
-    private static List<String> describe(List<Hazard> hazards) {
-        var lines = new ArrayList<>(HazardText.lines(hazards));
-        lines.add("  If this is intended, join with stackctl 2.0.0 or newer, and add: " + HazardText.options(hazards));
-        return lines;
+                        HazardText::withOptions);
     }
 
     @Override

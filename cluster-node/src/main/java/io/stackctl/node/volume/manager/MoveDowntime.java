@@ -2,7 +2,6 @@ package io.stackctl.node.volume.manager;
 
 import io.grpc.StatusException;
 import io.stackctl.cluster.ClusterState;
-import io.stackctl.cluster.Feature;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.node.control.loop.RequestError;
 import io.stackctl.node.control.rpc.Replies;
@@ -26,10 +25,10 @@ final class MoveDowntime {
                 "the services of volume " + request.getName() + " would be stopped for the whole copy: " + cause,
                 List.of());
         List<Hazard> unaccepted = new Consent(request.getAcceptList(), "").unaccepted(List.of(hazard));
-        if (unaccepted.isEmpty() || !Feature.HAZARDS.existsIn(state.settings().format())) {
+        if (unaccepted.isEmpty()) {
             return;
         }
-        // The message is for a drain, which has no --accept, and for older clients.
+        // The message is for a drain, which has no --accept.
         String options = (request.getFrom().isEmpty() ? "" : "--from " + request.getFrom() + " ")
                 + HazardText.options(unaccepted);
         String message = hazard.harm() + ". If this is intended, stop them first, or run `stackctl volume move "

@@ -75,7 +75,7 @@ class LogFormatSelectorTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1, 13", "12, 13", "13, 13", "14, 14"})
+    @CsvSource({"1, 14", "13, 14", "14, 14", "15, 15"})
     void aDeadManagerDoesNotHoldTheFormatBelowTheMinimum(int written, int expected) {
         var before = state(written, "14 14 " + written, 14);
 

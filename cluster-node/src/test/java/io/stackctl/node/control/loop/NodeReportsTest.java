@@ -96,6 +96,7 @@ class NodeReportsTest {
         assertThat(state.nodes().get(NODE.id()).map(Node::description)).contains(full);
     }
 
+    /** An agent of 2.0.0 omits these fields of its own format. */
     @Test
     void aReconnectKeepsTheFieldsThatAreNewerThanTheHello() throws Exception {
         var path = new DataPath("192.0.2.1", 1450).withBypassChosen(true);
@@ -105,8 +106,11 @@ class NodeReportsTest {
                 .withTooLargeToDouble(List.of(new ServiceId("shop")))
                 .withUnrecordedVolumes(List.of("rows"));
         state = state.with(NodeReports.descriptionReported(state, NODE.id(), full, now));
-        var hello = NodeCodec.fromMessage(
-                FieldFormats.withoutNewerFields(NodeCodec.toMessage(full), Feature.MINIMUM_FORMAT));
+        var hello = NodeCodec.fromMessage(FieldFormats.withoutNewerFields(
+                NodeCodec.toMessage(full.with(Optional.of(path.withBypassChosen(false)))
+                        .withTooLargeToDouble(List.of())
+                        .withUnrecordedVolumes(List.of())),
+                Feature.MINIMUM_FORMAT));
 
         state = state.with(NodeReports.sessionStarted(state, NODE.id(), hello, "192.0.2.1", now));
 
@@ -146,8 +150,7 @@ class NodeReportsTest {
 
     @Test
     void theMergeOfAHelloKnowsEveryNewerField() {
-        assertThat(newerFields(NodeDescriptionMessage.getDescriptor()))
-                .containsExactlyInAnyOrder("bypass_chosen", "too_large_to_double", "unrecorded_volumes");
+        assertThat(newerFields(NodeDescriptionMessage.getDescriptor())).isEmpty();
     }
 
     private static Stream<String> newerFields(Descriptor type) {

@@ -283,11 +283,11 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand, G
         if (plan.isEmpty()) {
             return prepared;
         }
-        var hazards = HazardCheck.of(client);
+
         return accept.submit(context, tokens -> {
             var request = prepared.request()
                     .withSettings(prepared.request().settings().accepting(tokens));
-            hazards.requireAccepted(request, plan.get());
+            HazardCheck.requireAccepted(request, plan.get());
             return prepared.withRequest(request);
         });
     }
@@ -333,11 +333,10 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand, G
         var request = prepared.withInputs(client).request();
         prepared.checkSkippedServices(client);
         DeployBackups.warnOfMissingRepositories(context, client, request.stack());
-        var hazards = HazardCheck.of(client);
+
         var deployed = accept.submit(
                 context,
-                tokens -> apply(
-                        client, hazards, request.withSettings(request.settings().accepting(tokens)), lock, printer));
+                tokens -> apply(client, request.withSettings(request.settings().accepting(tokens)), lock, printer));
         prepared.honoredKeyNotes(deployed.steps()).forEach(context::printNotice);
         printResult(deployed);
         DataLossText.print(deployed.dataLoss(), context, wait, printer);
@@ -346,17 +345,16 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand, G
         return deployed;
     }
 
-    private DeployResult apply(
-            ClusterClient client, HazardCheck hazards, Requests.Deploy request, StackLock lock, ProgressPrinter printer)
+    private DeployResult apply(ClusterClient client, Requests.Deploy request, StackLock lock, ProgressPrinter printer)
             throws Exception {
         if (!backup) {
-            return hazards.guard(request, guarded -> submit(client, guarded, lock, printer));
+            return submit(client, request, lock, printer);
         }
         // A backup runs commands in the stack and can stop its services, so a refusal must come first.
         try (var _ = onInterrupt(printer, "interrupted: nothing was changed")) {
-            hazards.requireAccepted(request);
+            HazardCheck.requireAccepted(client, request);
         }
-        return hazards.guard(backUp(client, request, printer), guarded -> submit(client, guarded, lock, printer));
+        return submit(client, backUp(client, request, printer), lock, printer);
     }
 
     private Requests.Deploy backUp(ClusterClient client, Requests.Deploy request, ProgressPrinter printer)

@@ -129,8 +129,7 @@ public final class DiffCommand implements Callable<Integer>, ProjectCommand, Gro
                     .flatMap(List::stream)
                     .toList();
             var contents = showsContents() ? ContentDiffs.of(client, built, plan) : ContentDiffs.withheld(plan);
-            var hazards = new PlanHazards(
-                    HazardCheck.of(client).hazards(built.request(), plan), HazardCheck.consent(built.request()));
+            var hazards = new PlanHazards(plan.hazards(), HazardCheck.consent(built.request()));
             context.print(
                     switch (planFormat) {
                         case TEXT -> PlanPrinter.text(preview, notes, values.showsValues(context), contents, hazards);

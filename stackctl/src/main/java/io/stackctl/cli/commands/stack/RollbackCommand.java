@@ -1,7 +1,5 @@
 package io.stackctl.cli.commands.stack;
 
-import io.stackctl.cli.client.ClusterClient;
-import io.stackctl.cli.client.ManagerFormats;
 import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.compose.LocalProject;
 import io.stackctl.cli.compose.StackInput;
@@ -12,7 +10,6 @@ import io.stackctl.cli.framework.GroupedOptions;
 import io.stackctl.cli.framework.ProjectCommand;
 import io.stackctl.cli.framework.StackNames;
 import io.stackctl.cli.wait.WaitOptions;
-import io.stackctl.cluster.Feature;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.plan.RollbackOptions;
@@ -100,8 +97,7 @@ public final class RollbackCommand implements Callable<Integer>, ProjectCommand,
             Optional<StackRevision> seen =
                     targetRevision > 0 ? Optional.empty() : client.stack(stack).flatMap(Stack::current);
             RollbackIntent intent = intent(seen);
-            var options =
-                    new RollbackOptions(allowPending, keepSecrets, accept.given(), followsFailedDeploy(client, seen));
+            var options = new RollbackOptions(allowPending, keepSecrets, accept.given(), followsFailedDeploy(seen));
             return new RollbackRun(context, wait, lockOption, stack, LockHolder.ROLLBACK)
                     .run(
                             client,
@@ -121,12 +117,8 @@ public final class RollbackCommand implements Callable<Integer>, ProjectCommand,
                 .orElseGet(RollbackIntent.Back::new);
     }
 
-    private boolean followsFailedDeploy(ClusterClient client, Optional<StackRevision> current)
-            throws ClusterException, InterruptedException {
+    private boolean followsFailedDeploy(Optional<StackRevision> current) {
         return current.isPresent()
-                && new FailedDeploys(context).hasOneSince(stack, current.get().at())
-                && ManagerFormats.firstWithout(
-                                Feature.REPORTED_REFUSALS, client.managers().nodes())
-                        .isEmpty();
+                && new FailedDeploys(context).hasOneSince(stack, current.get().at());
     }
 }

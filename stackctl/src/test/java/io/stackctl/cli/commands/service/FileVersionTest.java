@@ -29,11 +29,6 @@ class FileVersionTest {
         assertFindsChanges(plan(field -> field.setField("the " + field.getField())));
     }
 
-    @Test
-    void aPlanOfFormat13NamesItsFieldsOnlyByPath() throws DecodeException {
-        assertFindsChanges(plan(field -> field.clearKind().clearKindName()));
-    }
-
     private static void assertFindsChanges(StackPlan plan) {
         assertThat(FileVersion.changedImage(plan, "web")).contains("web:2");
         assertThat(RunContents.planChanges(plan, "web", ContentKind.SECRET, "key"))
