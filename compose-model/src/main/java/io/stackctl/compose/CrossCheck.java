@@ -59,6 +59,7 @@ final class CrossCheck {
             file.networks().values().forEach(this::checkSubnets);
             new DependencyCheck(file, declaredServices, diagnostics).check();
             BackupExtension.check(file, diagnostics);
+            ConcurrentExtension.check(file, diagnostics);
             StandbyExtension.check(file, diagnostics);
         }
         checkContents("secret", file.deployedSecrets(), Limits.SECRET_BYTES);

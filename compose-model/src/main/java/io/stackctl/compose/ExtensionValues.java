@@ -33,7 +33,7 @@ final class ExtensionValues {
             case "x-docker-socket" -> List.of("cluster", "engine").contains(text);
             case "x-bind" -> List.of("upload", "sync", "data", "node").contains(text);
             case "x-owner" -> text.matches("\\d++(:\\d++)?");
-            case "x-disposable" -> text.toLowerCase(Locale.ROOT).equals("true");
+            case "x-concurrent", "x-disposable" -> text.toLowerCase(Locale.ROOT).equals("true");
             default -> false;
         };
     }

@@ -33,6 +33,7 @@ final class MountNormalizer {
                             CREATE_HOST_PATH,
                             Normalizers.stackctlOnly(MountNormalizer::createHostPath)))),
             Map.entry(BackupExtension.KEY, Normalizers.stackctlOnly((value, _) -> Optional.of(value))),
+            Map.entry(ConcurrentExtension.KEY, Normalizers.stackctlOnly((value, _) -> Optional.of(value))),
             Map.entry("x-bind", Normalizers::text),
             Map.entry("x-owner", MountNormalizer::owner),
             Map.entry(

@@ -36,7 +36,7 @@ final class ObjectMerger {
             return merged;
         }
         // A policy is replaced as a whole, even by `false`, and is kept when the volume becomes external.
-        for (String extension : List.of(BackupExtension.KEY, StandbyExtension.KEY)) {
+        for (String extension : List.of(BackupExtension.KEY, ConcurrentExtension.KEY, StandbyExtension.KEY)) {
             Optional<Yaml> policy = override.get(extension).or(() -> base.get(extension));
             if (policy.isPresent()) {
                 merged = merged.with(extension, policy.get());

@@ -81,7 +81,7 @@ final class ObjectNormalizer {
         if (!isExternal(volume)) {
             List<Yaml.Entry> entries = new ArrayList<>(volume.entries().values());
             if (context.dialect() != ComposeDialect.DOCKER_STACK) {
-                Stream.of(DISPOSABLE, BackupExtension.KEY, StandbyExtension.KEY)
+                Stream.of(DISPOSABLE, BackupExtension.KEY, ConcurrentExtension.KEY, StandbyExtension.KEY)
                         .forEach(extension -> mapping(value).entry(extension).ifPresent(entries::add));
             }
             Yaml.Mapping managed = Yaml.Mapping.of(entries, volume.span());

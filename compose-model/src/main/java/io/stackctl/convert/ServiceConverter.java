@@ -2,6 +2,7 @@ package io.stackctl.convert;
 
 import io.stackctl.compose.BackupExtension;
 import io.stackctl.compose.ComposeDialect;
+import io.stackctl.compose.ConcurrentExtension;
 import io.stackctl.compose.Cpus;
 import io.stackctl.compose.GoDurations;
 import io.stackctl.compose.PlatformName;
@@ -111,6 +112,7 @@ final class ServiceConverter {
         service.image().ifPresent(image -> labels.putIfAbsent(StackScope.IMAGE_LABEL, image.value()));
         if (dialect != ComposeDialect.DOCKER_STACK) {
             addBackups(service, labels);
+            labels.putAll(ConcurrentExtension.labels(file, service));
             labels.putAll(StandbyExtension.labels(file, service));
         }
         return labels;

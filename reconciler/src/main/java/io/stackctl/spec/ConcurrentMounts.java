@@ -10,16 +10,20 @@ public final class ConcurrentMounts {
 
     private ConcurrentMounts() {}
 
+    public static String key(String target) {
+        return LABEL + AnonymousVolumes.normalizePath(target);
+    }
+
     public static boolean includes(ServiceSpec spec, String target) {
         SortedMap<String, String> following = spec.labels().tailMap(LABEL);
         return !following.isEmpty()
                 && following.firstKey().startsWith(LABEL)
-                && "true".equals(following.get(LABEL + AnonymousVolumes.normalizePath(target)));
+                && "true".equals(following.get(key(target)));
     }
 
     public static ServiceSpec with(ServiceSpec spec, String target) {
         var labels = new TreeMap<>(spec.labels());
-        labels.put(LABEL + AnonymousVolumes.normalizePath(target), "true");
+        labels.put(key(target), "true");
         return spec.withLabels(labels);
     }
 }

@@ -4,6 +4,7 @@ import io.stackctl.cli.binds.BindResolver.Resolved;
 import io.stackctl.compose.model.Located;
 import io.stackctl.compose.model.Mount;
 import io.stackctl.convert.HostDirectories;
+import io.stackctl.spec.ConcurrentMounts;
 import io.stackctl.spec.DataDirectory;
 import io.stackctl.spec.Defaults;
 import io.stackctl.spec.FileReference;
@@ -197,6 +198,9 @@ final class ServiceBinds {
                 if (innerTargets.stream().noneMatch(target::startsWith)) {
                     addVolume(inner, target.toString(), mount);
                     targets.put(target, isDirectory(inner));
+                    if (ConcurrentMounts.includes(spec, mount.target())) {
+                        serviceLabels.put(ConcurrentMounts.key(target.toString()), "true");
+                    }
                 }
             }
         }

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.diagnostic.Code;
 import io.stackctl.diagnostic.Diagnostic;
+import io.stackctl.mount.Mounts;
 import io.stackctl.spec.ContainerSpec;
 import io.stackctl.spec.DataDirectory;
 import io.stackctl.spec.FileReference;
 import io.stackctl.spec.MountSpec;
+import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.archive.ArchiveConfigs;
 import io.stackctl.spec.archive.ArchiveEntry;
 import io.stackctl.spec.archive.ArchiveLimits;
@@ -128,6 +130,20 @@ class ProjectBindsTest {
                 row.getString(2).startsWith("{")
                         ? row.getString(2).replace("ROOT", root.toString())
                         : "'" + row.getString(2) + "'");
+    }
+
+    @Test
+    void aConcurrentBindCoversTheVolumesThatItBringsAlong() throws IOException {
+        project.write("app/code", "x");
+
+        var result = project.resolve(
+                "{type: bind, source: ./app, target: /app, x-concurrent: true}", "./app/uploads:/uploads");
+
+        List<ServiceSpec> services = result.stack().orElseThrow().services();
+        assertThat(Mounts.of(services.getFirst()))
+                .anyMatch(mount -> mount.target().equals("/app/uploads"))
+                .allMatch(mount -> mount.concurrent());
+        assertThat(Mounts.of(services.getLast())).singleElement().matches(mount -> !mount.concurrent());
     }
 
     @Test

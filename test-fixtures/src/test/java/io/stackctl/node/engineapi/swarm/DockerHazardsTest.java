@@ -17,6 +17,7 @@ import io.stackctl.node.engineapi.calls.ControlChanges;
 import io.stackctl.node.engineapi.http.ApiPath;
 import io.stackctl.node.engineapi.http.ApiRequest;
 import io.stackctl.node.store.LogFormat;
+import io.stackctl.spec.ConcurrentMounts;
 import io.stackctl.spec.StandbyPolicy;
 import io.stackctl.spec.backup.BackupPolicy;
 import io.stackctl.template.Json;
@@ -119,19 +120,21 @@ class DockerHazardsTest {
         String dump = BackupPolicy.DUMP_LABEL;
         String backup = BackupPolicy.VOLUME_LABEL + "shop_data";
         String standby = StandbyPolicy.LABEL + "/data";
+        String concurrent = ConcurrentMounts.key("/data");
         ObjectNode protectedSpec = fromFile("db", "shop_data");
         protectedSpec
                 .withObject("/Labels")
                 .put(dump, "schedule=@daily; command=dump")
                 .put(backup, "schedule=@daily")
                 .put(standby, "lease=false")
+                .put(concurrent, "true")
                 .put("other", "label");
         create(protectedSpec);
 
         update(fromFile("db", "shop_data"), "");
         update(inspect(), "");
         assertThat(cluster.state().spec(database()).labels())
-                .containsKeys(dump, backup, standby)
+                .containsKeys(dump, backup, standby, concurrent)
                 .doesNotContainKey("other");
 
         ObjectNode withoutDump = inspect();
@@ -140,7 +143,7 @@ class DockerHazardsTest {
         ObjectNode unmounted = accepting(fromFile("db", "shop_data"), DETACH);
         unmounted.withObject("/TaskTemplate/ContainerSpec").remove("Mounts");
         update(unmounted, "");
-        assertThat(cluster.state().spec(database()).labels()).doesNotContainKeys(dump, backup, standby);
+        assertThat(cluster.state().spec(database()).labels()).doesNotContainKeys(dump, backup, standby, concurrent);
     }
 
     @Test
