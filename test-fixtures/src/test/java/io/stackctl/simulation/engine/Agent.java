@@ -37,6 +37,7 @@ public final class Agent {
     public final AgentLease lease;
     public final AgentEngine engine;
     public final AgentVolumes volumes = new AgentVolumes();
+    final AgentDisk disk;
     /** Whether the node is reachable. */
     boolean connected = true;
     /** Whether the daemon is running. */
@@ -69,6 +70,7 @@ public final class Agent {
         this.node = node;
         this.lease = new AgentLease(world, this);
         this.engine = new AgentEngine(world, this);
+        this.disk = new AgentDisk(world, this);
     }
 
     public NodeId node() {
@@ -179,6 +181,7 @@ public final class Agent {
             become(key, container, Phase.REJECTED);
             return;
         }
+        container.files = view.tasks().get(key).flatMap(task -> disk.mount(task, view.spec(task.spec()), container));
         become(key, container, Phase.READY);
         world.after(Duration.ZERO, () -> view.tasks().get(key).ifPresent(this::follow));
     }
@@ -190,11 +193,18 @@ public final class Agent {
         if (shuttingDown || (container.lease.isPresent() && viewSession != session)) {
             return;
         }
+        if (container.files.filter(files -> container.stopping || !files.open()).isPresent()) {
+            world.after(RESEND, () -> view.tasks().get(key).ifPresent(this::follow));
+            return;
+        }
+
         container.starting = true;
         lease.watch(container);
         for (var invariant : world.invariants) {
             invariant.beforeStart(world, node, key);
         }
+        container.phase = Phase.STARTING;
+        container.files.ifPresent(TaskFiles::start);
         become(key, container, Phase.STARTING);
         if (applied.isPresent()) {
             var server = new Server(world, this, key, container);
@@ -300,6 +310,9 @@ public final class Agent {
     }
 
     public void become(TaskKey key, Container container, Phase phase) {
+        if (phase.terminal() && container.live()) {
+            container.files.ifPresent(files -> files.end(phase));
+        }
         container.phase = phase;
         report(key, phase);
         resendLater();
@@ -310,7 +323,13 @@ public final class Agent {
                 .map(container -> container.reportedPorts)
                 .orElse(ListeningPorts.UNKNOWN);
         Optional<String> error = phase.failure() ? Images.error(image(key)).map(TaskError::text) : Optional.empty();
-        send(() -> world.leader.report(node, key, phase, ports, error));
+        Optional<TaskFiles> files = Optional.ofNullable(containers.get(key)).flatMap(container -> container.files);
+        Optional<TaskFiles.Observation> storage = files.map(TaskFiles::report);
+        send(() -> {
+            if (storage.isEmpty() || files.orElseThrow().deliver(storage.get())) {
+                world.leader.report(node, key, phase, ports, error, storage);
+            }
+        });
     }
 
     /** Sends a message to the leader, subject to simulated loss, delay and duplication. */
@@ -366,7 +385,7 @@ public final class Agent {
             boolean update = world.state
                     .tasks()
                     .get(key)
-                    .filter(task -> task.alive() && task.phase().compareTo(phase) < 0)
+                    .filter(task -> task.alive() && (task.phase().compareTo(phase) < 0 || entry.getValue().files.filter(files -> !files.isRecordedIn(task.status())).isPresent()))
                     .isPresent();
             if (update) {
                 report(key, phase);

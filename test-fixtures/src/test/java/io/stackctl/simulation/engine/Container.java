@@ -33,6 +33,9 @@ public final class Container {
     /** What the agent last observed of them. */
     ListeningPorts reportedPorts = ListeningPorts.UNKNOWN;
 
+    /** Present from the container's creation, if its program writes and has a mount for that. */
+    public Optional<TaskFiles> files = Optional.empty();
+
     Container(Slot slot, Optional<Lease> lease) {
         this.slot = slot;
         this.lease = lease;

@@ -1,5 +1,6 @@
 package io.stackctl.simulation.engine;
 
+import java.util.Locale;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.reason.TaskError;
 import io.stackctl.spec.ServiceSpec;
@@ -47,6 +48,25 @@ public final class Images {
     public static final String OUT_OF_MEMORY = "broken-memory";
     public static final String FAILS_CHECK = "broken-health";
     public static final String NOT_IN_REGISTRY = "missing-from-registry";
+
+    /** The path at which a program {@linkplain #writes writes}. */
+    public static final String DATA = "/data";
+
+    /** In the name of an image that has a {@code VOLUME} at {@link #DATA}. */
+    public static final String WITH_VOLUME = "-with-volume";
+
+    /** When a program writes its one file. */
+    public enum Writes {
+        AT_START,
+        LATER,
+        AT_STOP,
+        NEVER;
+
+        /** The part of an image's name that selects this. */
+        public String marker() {
+            return "-writes-" + name().toLowerCase(Locale.ROOT);
+        }
+    }
 
     private static final int KILLED = 137;
     private static final Set<Integer> USUAL_PORTS = Set.of(80);
@@ -123,6 +143,17 @@ public final class Images {
     /** Whether the process is gone before the agent first checks its ports, and before the engine reports the exit. */
     static boolean exitsAtOnce(String image) {
         return image.startsWith("exits-at-once");
+    }
+
+    /** Empty if the files of the program are not simulated. */
+    static Optional<Writes> writes(String image) {
+        return image.contains("-writes-")
+                ? Stream.of(Writes.values()).filter(moment -> image.contains(moment.marker())).findFirst()
+                : Optional.empty();
+    }
+
+    static boolean hasVolume(String image) {
+        return image.contains(WITH_VOLUME);
     }
 
     static boolean rejects(String image) {

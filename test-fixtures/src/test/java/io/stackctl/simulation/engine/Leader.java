@@ -45,7 +45,8 @@ public final class Leader {
             Phase phase,
             TaskActivity activity,
             ListeningPorts ports,
-            Optional<String> error) {}
+            Optional<String> error,
+            Optional<TaskFiles.Observation> storage) {}
 
     /** Whether invariants see each change of a task. */
     boolean traced = true;
@@ -93,12 +94,12 @@ public final class Leader {
     }
 
     public void report(NodeId node, TaskKey task, Phase phase, String message, Optional<String> error) {
-        receive(new Report(node, task, phase, activity(message), ListeningPorts.UNKNOWN, error));
+        receive(new Report(node, task, phase, activity(message), ListeningPorts.UNKNOWN, error, Optional.empty()));
     }
 
-    void report(NodeId node, TaskKey task, Phase phase, ListeningPorts ports, Optional<String> error) {
+    void report(NodeId node, TaskKey task, Phase phase, ListeningPorts ports, Optional<String> error, Optional<TaskFiles.Observation> storage) {
         var activity = activity(phase.name().toLowerCase(Locale.ROOT));
-        receive(new Report(node, task, phase, activity, ports, error));
+        receive(new Report(node, task, phase, activity, ports, error, storage));
     }
 
     private static TaskActivity activity(String message) {
@@ -253,10 +254,11 @@ public final class Leader {
                         new TreeMap<>())
                 .withPhase(report.phase(), world.now, report.activity())
                 .withPorts(report.ports());
+        Status complete = report.storage().map(storage -> storage.addTo(status)).orElse(status);
         return draft.tasks()
                 .get(report.task())
                 .filter(task -> task.node().equals(Optional.of(report.node())))
-                .flatMap(task -> task.applyStatusReport(PortReadiness.judge(draft, task, status)));
+                .flatMap(task -> task.applyStatusReport(PortReadiness.judge(draft, task, complete)));
     }
 
     private void wake(Instant when) {

@@ -1,5 +1,6 @@
 package io.stackctl.simulation.invariant;
 
+import io.stackctl.simulation.engine.AgentDisk;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.NodeId;
@@ -21,6 +22,9 @@ public interface Invariant {
 
     /** An agent is about to start a process. */
     default void beforeStart(World world, NodeId node, TaskKey task) {}
+
+    /** A program has written a file. */
+    default void written(World world, AgentDisk.Write write) {}
 
     /** A transaction was committed, and the world has the resulting state. */
     default void committed(World world, List<Change> changes) {}

@@ -113,7 +113,7 @@ public final class Handlers {
                 .filter(_ -> Consent.NONE.withLabelsOf(specs).tokens().isEmpty());
     }
 
-    private <T> Request.Planned<T> plan(Request<T> request) {
+    <T> Request.Planned<T> plan(Request<T> request) {
         return request.plan(world.leader.withPendingRequests(), new Request.Context(world.now, world.leader::newId));
     }
 
