@@ -2,6 +2,7 @@ package io.stackctl.cluster;
 
 import io.stackctl.cluster.copy.TaskCopy;
 import io.stackctl.cluster.reason.Advice;
+import io.stackctl.cluster.reason.TaskActivity;
 import io.stackctl.cluster.reason.TaskError;
 import io.stackctl.cluster.reason.WaitReason;
 import io.stackctl.spec.ServiceSpec;
@@ -232,6 +233,14 @@ public record Task(
                 && status.anonymousVolumes().isEmpty()
                 && !report.anonymousVolumes().isEmpty()) {
             return Optional.of(reporting(status.withAnonymousVolumes(report.anonymousVolumes())));
+        }
+        if (phase() == Phase.ORPHANED
+                && status.activity().kind() == TaskActivity.Kind.WAITING
+                && report.phase().terminal()
+                && !report.writtenStorage().isEmpty()) {
+            // The leader had given the task up. Its node is back, and has the last word on its data, once.
+            return Optional.of(reporting(status.moved(Phase.ORPHANED, report.at(), status.message())
+                    .withWrittenStorage(report.writtenStorage())));
         }
         if (!alive() || report.phase().compareTo(status.phase()) < 0) {
             return Optional.empty();

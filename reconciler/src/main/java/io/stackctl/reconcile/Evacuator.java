@@ -245,10 +245,17 @@ final class Evacuator implements Stage {
                 && !OutdatedTasks.isOutdated(draft, service, next);
     }
 
-    /** Whether a move that has not started was created with another order than the service has now. */
+    /** Whether a move that has not started was created with another order or placement than the service has now. */
     private static boolean mustBeRecreated(TickDraft draft, Service service, ReplacementGate gate, List<Task> staying) {
         Task old = staying.getFirst();
         Task next = staying.getLast();
+        if (next.alive()
+                && next.node().isEmpty()
+                && OutdatedTasks.isOutdated(draft, service, next)
+                && !OutdatedTasks.isOutdated(draft, service, old)
+                && draft.spec(next).keepsTasksOf(draft.spec(old))) {
+            return true;
+        }
         if (service.progress() instanceof Progress.Rolling
                 || !next.alive()
                 || next.node().isPresent()

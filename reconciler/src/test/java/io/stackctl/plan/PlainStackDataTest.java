@@ -3,6 +3,7 @@ package io.stackctl.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.Change;
+import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Feature;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
@@ -11,10 +12,14 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Status;
 import io.stackctl.cluster.Task;
+import io.stackctl.problem.Problem;
+import io.stackctl.problem.ProblemKind;
+import io.stackctl.problem.Problems;
 import io.stackctl.reconcile.Observed;
 import io.stackctl.reconcile.Reconciler;
 import io.stackctl.schedule.Rebalance;
 import io.stackctl.spec.AnonymousVolumes;
+import io.stackctl.spec.ConcurrentMounts;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.MountSpec;
@@ -34,6 +39,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the managers do with the data that nodes report for a plain stack or a standalone service. */
@@ -42,6 +48,7 @@ class PlainStackDataTest {
     private static final String RENEWED = "demo_db.1-r0123456789ab.data";
     private static final String ENGINE_NAME = "ab".repeat(32);
     private static final NodeId HOME = new NodeId("node-a");
+    private static final NodeId OTHER = new NodeId("node-b");
 
     private final Deploys deploys = new Deploys("node-a", "node-b");
     private int ids;
@@ -443,5 +450,189 @@ class PlainStackDataTest {
 
     private ServiceSpec spec() {
         return deploys.state().spec(deploys.state().services().iterator().next());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {DATA, "/srv/db"})
+    void aReplicaThatFirstWritesAsADrainStopsItReturnsToItsNode(String storage) {
+        run(storage.equals(DATA) ? db(1) : bound(db(1)), storage, false);
+        Task old = newest();
+        assertThat(nodeAfterDrain()).contains(OTHER);
+        Task elsewhere = newest();
+        moveTo(elsewhere, Phase.READY);
+        assertThat(current(old).occupiesSlot()).isFalse();
+
+        end(old, storage);
+
+        assertThat(current(elsewhere).shouldRun()).isFalse();
+        moveTo(elsewhere, Phase.SHUTDOWN);
+        Task returned = newest();
+        assertThat(returned.node()).contains(HOME);
+        assertThat(returned.occupiesSlot()).isTrue();
+        deploys.change(new Change.PutTask(returned.withDesiredState(Desired.RUNNING)));
+        moveTo(returned, Phase.RUNNING);
+        assertThat(current(returned).shouldRun()).isTrue();
+        assertThat(leftBehind()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {DATA, "/srv/db"})
+    void dataThatALostNodeReportsTooLateIsAProblemUntilItIsGivenUp(String storage) {
+        ServiceSpec db = storage.equals(DATA) ? db(1) : bound(db(1));
+        run(db, storage, false);
+        Task old = newest();
+        Node home = deploys.state().nodes().get(HOME).orElseThrow();
+        assertThat(nodeAfterOutage()).contains(OTHER);
+        moveTo(newest(), Phase.RUNNING);
+
+        now = now.plusSeconds(1);
+        deploys.change(new Change.PutNode(home));
+        end(old, storage);
+
+        assertThat(newest().node()).contains(OTHER);
+        assertThat(leftBehind()).singleElement().satisfies(problem -> {
+            assertThat(problem.message()).contains(storage + " on node-a");
+            assertThat(problem.remedy().text())
+                    .contains(
+                            storage.equals(DATA)
+                                    ? "stackctl volume move --use-existing " + DATA + " node-a"
+                                    : "node.hostname == node-a");
+        });
+        if (storage.equals(DATA)) {
+            deploys.change(new Change.PutVolume(
+                    deploys.state().volumes().get(DATA).orElseThrow().without(HOME)));
+        } else {
+            deploys.deploy(stack(disposable(db)));
+        }
+        tick();
+        assertThat(leftBehind()).isEmpty();
+        assertThat(deploys.state().volumes())
+                .noneMatch(volume -> volume.copies().containsKey(HOME));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {DATA, "/srv/db"})
+    void theLabelReleasesATaskThatWaitsForALostNode(String storage) {
+        ServiceSpec db = storage.equals(DATA) ? db(1) : bound(db(1));
+        run(db, storage, true);
+        assertThat(nodeAfterOutage()).isEmpty();
+        assertThat(newest().volumeWait().orElseThrow())
+                .containsSubsequence(
+                        "bring the node back", "io.stackctl.disposable=true", "discards its data from then on");
+
+        deploys.deploy(stack(disposable(db)));
+        tick();
+
+        assertThat(newest().node()).contains(OTHER);
+    }
+
+    @Test
+    void aNodeThatReturnsAfterDaysStillReportsWhatItsTaskWrote() {
+        run(db(1), DATA, false);
+        Task old = newest();
+        Node home = deploys.state().nodes().get(HOME).orElseThrow();
+        assertThat(nodeAfterOutage()).contains(OTHER);
+        moveTo(newest(), Phase.RUNNING);
+        now = now.plus(Duration.ofDays(2));
+        tick();
+        assertThat(current(old).phase()).isEqualTo(Phase.ORPHANED);
+        Status report =
+                Status.of(Phase.SHUTDOWN, now, "shutdown").withWrittenStorage(Immutable.sorted(Map.of("/data", DATA)));
+
+        deploys.change(new Change.PutNode(home));
+        deploys.change(new Change.PutTask(current(old).applyStatusReport(report).orElseThrow()));
+        tick();
+
+        assertThat(leftBehind()).hasSize(1);
+        assertThat(current(old).applyStatusReport(report)).isEmpty();
+    }
+
+    @Test
+    void aReadOnlyMountReleasesATaskThatWaitsForItsHostDirectory() {
+        run(bound(db(1)), "/srv/db", true);
+        assertThat(nodeAfterOutage()).isEmpty();
+
+        StackPlan plan = deploys.deploy(
+                stack(Specs.mounts(db(1), new MountSpec.Bind("/srv/db", "/data", true, Optional.empty(), false))));
+        tick();
+
+        assertThat(plan.hazards()).isEmpty();
+        assertThat(newest().node()).contains(OTHER);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/srv/db", "/etc/pihole"})
+    void aReplicaWithoutTasksStillKnowsTheNodeOfItsHostDirectory(String directory) {
+        run(
+                Specs.mounts(db(1), new MountSpec.Bind(directory, "/data", false, Optional.empty(), false)),
+                directory,
+                true);
+        deploys.change(new Change.PutNode(
+                deploys.state().nodes().get(HOME).orElseThrow().with(Node.Availability.PAUSE, now)));
+
+        deploys.change(new Change.RemoveTask(newest().key()));
+        tick();
+
+        assertThat(newest().node()).isEmpty();
+        assertThat(newest().volumeWait().orElseThrow()).contains(directory + " on node-a, which is paused");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"/srv/other, /data, true", "/srv/db, /moved, true", "/srv/db, /data/, false", "/srv/db/, /data, false"})
+    void unmountingAWrittenHostDirectoryIsAHazard(String source, String target, boolean hazardous) {
+        run(bound(db(1)), "/srv/db", true);
+
+        StackPlan plan = deploys.accepted(
+                stack(Specs.mounts(db(1), new MountSpec.Bind(source, target, false, Optional.empty(), false))),
+                Deploys.PLAIN);
+
+        assertThat(HazardText.tokens(plan.hazards())).isEqualTo(hazardous ? List.of("detach:/srv/db") : List.of());
+    }
+
+    @Test
+    void unmountingAnEmptyHostDirectoryIsNoHazard() {
+        run(bound(db(1)), "/srv/db", false);
+
+        assertThat(deploys.accepted(stack(db(1)), Deploys.PLAIN).hazards()).isEmpty();
+    }
+
+    @Test
+    void aConcurrentVolumeWithDataLetsTasksOverlap() {
+        run(startingFirst(db(1)), DATA, true);
+
+        StackPlan plan = deploys.deploy(stack(ConcurrentMounts.with(startingFirst(db(2)), "/data")));
+        tick();
+
+        assertThat(plan.hazards()).isEmpty();
+        assertThat(newest().after()).isEmpty();
+        assertThat(newest().node()).contains(HOME);
+    }
+
+    private List<Problem> leftBehind() {
+        return Problems.of(deploys.state(), now).active().stream()
+                .filter(problem -> problem.kind() == ProblemKind.DATA_LEFT_BEHIND)
+                .toList();
+    }
+
+    private Task current(Task task) {
+        return deploys.state().tasks().get(task.key()).orElseThrow();
+    }
+
+    private void moveTo(Task task, Phase phase) {
+        current(task)
+                .applyStatusReport(Status.of(phase, now, "reported"))
+                .map(Change.PutTask::new)
+                .ifPresent(deploys::change);
+        tick();
+    }
+
+    /** Reports the task's end together with its first write. */
+    private void end(Task task, String storage) {
+        Status ended = current(task).status().moved(Phase.SHUTDOWN, now, "ended");
+        deploys.change(new Change.PutTask(current(task)
+                .serving(Serving.OUT)
+                .withDesiredState(Desired.SHUTDOWN)
+                .reporting(ended.withWrittenStorage(Immutable.sorted(Map.of("/data", storage))))));
+        tick();
     }
 }

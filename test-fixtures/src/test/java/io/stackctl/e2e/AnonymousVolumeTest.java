@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A service with one anonymous volume in its file and one in its image, on a real engine. */
 @Tag("e2e")
 class AnonymousVolumeTest {
-    private static final String IMAGE = "test/with-volume:1";
+    static final String IMAGE = "test/with-volume:1";
 
     @TempDir
     private Path root = Path.of("");
@@ -77,44 +77,51 @@ class AnonymousVolumeTest {
     }
 
     @Test
-    void aPlainStackKeepsItsDataAndRenewsWhatTheImageFills() throws Exception {
+    void aPlainStackKeepsWhatTasksWroteAndMixesNoFiles() throws Exception {
         try (var engine = TestEngine.start(EngineOptions.withLiveRestore());
                 var node = Installation.founded(root, engine.host())) {
-            docker(
-                    engine,
-                    "run",
-                    "--name",
-                    "build",
-                    "--network",
-                    "none",
-                    TestImages.BOX,
-                    "sh",
-                    "-c",
-                    "mkdir /modules && echo image > /modules/lib");
-            docker(engine, "commit", "--change", "VOLUME /var/lib/.db/ /modules /var/log/app", "build", IMAGE);
-            docker(engine, "rm", "build");
+            String volumes = "/var/lib/.db/ /modules /var/log/app /run/app";
+            image(engine, "first", volumes);
 
-            // With empty volumes, the new task starts beside the old one, on volumes that the engine names.
+            // With unwritten volumes, the new task starts beside the old one, and gets the new image's files.
             good(node, "deploy", "-c", startingFirst(node, 1), "demo");
-            assertThat(good(node, "deploy", "-c", startingFirst(node, 2), "demo"))
-                    .doesNotContain("renewed");
-            shell(
-                    node,
-                    "echo 1 > /var/lib/.db/rows; echo a > /store/rows; echo task > /modules/lib; echo line > /var/log/app/log");
+            shell(node, "echo pid > /run/app/pid; echo line > /var/log/app/log");
+            image(engine, "second", volumes);
+            good(node, "deploy", "-c", startingFirst(node, 2), "demo");
+            assertThat(shell(node, "echo $(cat /modules/lib /var/log/app/log; ls /run/app)")
+                            .strip())
+                    .isEqualTo("second line");
 
-            assertThat(good(node, "deploy", "-c", startingFirst(node, 3), "demo"))
-                    .contains(
-                            "renewed the anonymous volume at /modules", "renewed the anonymous volume at /var/log/app");
-            assertThat(rows(node)).isEqualTo("1 a");
-            assertThat(shell(node, "cat /modules/lib; ls /var/log/app").strip()).isEqualTo("image");
-            String container = shell(node, "echo second > /modules/lib; hostname");
+            shell(node, "echo 1 > /var/lib/.db/rows; echo a > /store/rows; echo task > /modules/own");
+            image(engine, "second", volumes);
             good(node, "deploy", "-c", startingFirst(node, 3), "demo");
+            assertThat(rows(node)).isEqualTo("1 a");
+            assertThat(shell(node, "cat /modules/own").strip()).isEqualTo("task");
+
+            String container = shell(node, "hostname");
+            image(engine, "third", volumes);
+            var mixing = node.query("deploy", "-c", startingFirst(node, 4), "demo");
+            assertThat(mixing.code()).as(mixing.all()).isEqualTo(3);
+            assertThat(mixing.all()).contains("anonymous volume at /modules", "nocopy: true", "--renew-anon-volumes");
+            image(engine, "second", "/var/lib /modules");
+            var moved = node.query("deploy", "-c", startingFirst(node, 4), "demo");
+            assertThat(moved.code()).as(moved.all()).isEqualTo(3);
+            assertThat(moved.all()).contains("VOLUME has moved from /var/lib/.db", "--renew-anon-volumes");
             assertThat(shell(node, "hostname")).isEqualTo(container);
+
+            image(engine, "third", volumes);
+            String keeping = startingFirst(node, 4);
+            Files.writeString(
+                    Path.of(keeping),
+                    Files.readString(Path.of(keeping))
+                            .replace("[/store]", "[/store, {type: volume, target: /modules, volume: {nocopy: true}}]"));
+            good(node, "deploy", "-c", keeping, "demo");
+            assertThat(shell(node, "echo $(cat /modules/lib /modules/own)").strip())
+                    .isEqualTo("second task");
 
             good(node, "stop", "demo_db");
             good(node, "start", "demo_db");
             assertThat(rows(node)).isEqualTo("1 a");
-            assertThat(shell(node, "cat /modules/lib").strip()).isEqualTo("second");
 
             node.killDaemon();
             engine.crash();
@@ -126,24 +133,41 @@ class AnonymousVolumeTest {
                     Duration.ofSeconds(60),
                     () -> node.query("exec", "demo_db", "true").code() == 0);
             assertThat(rows(node)).isEqualTo("1 a");
-            assertThat(shell(node, "cat /modules/lib").strip()).isEqualTo("second");
-
-            good(node, "deploy", "-c", startingFirst(node, 4), "demo");
-            assertThat(good(node, "volume", "ls", "--quiet").lines().filter(name -> name.endsWith(".modules")))
-                    .as("the current copy and one previous copy")
-                    .hasSize(2);
 
             good(node, "rm", "demo");
-            good(node, "deploy", "-c", startingFirst(node, 4), "demo");
+            good(node, "deploy", "-c", keeping, "demo");
             assertThat(rows(node)).isEqualTo("1 a");
+
+            image(engine, "fourth", "/var/lib /modules");
             good(node, "deploy", "-V", "-c", startingFirst(node, 4), "demo");
             assertThat(rows(node)).isEmpty();
+            assertThat(shell(node, "cat /modules/lib /proc/mounts"))
+                    .startsWith("fourth")
+                    .doesNotContain("/var/lib/.db");
+            image(engine, "third", volumes);
             good(node, "rollback", "demo");
             assertThat(rows(node)).isEqualTo("1 a");
 
             good(node, "rm", "--volumes", "--yes", "demo");
             assertThat(good(node, "volume", "ls", "--quiet")).isEmpty();
         }
+    }
+
+    /** Gives {@link #IMAGE} a new ID, the text in {@code /modules/lib}, and these volumes. */
+    static void image(TestEngine engine, String text, String volumes) {
+        docker(
+                engine,
+                "run",
+                "--name",
+                "build",
+                "--network",
+                "none",
+                TestImages.BOX,
+                "sh",
+                "-c",
+                "mkdir /modules && echo " + text + " > /modules/lib");
+        docker(engine, "commit", "--change", "VOLUME " + volumes, "build", IMAGE);
+        docker(engine, "rm", "build");
     }
 
     private static String startingFirst(Installation node, int release) throws IOException {
@@ -180,7 +204,7 @@ class AnonymousVolumeTest {
         return good(node, "exec", "demo_db", "--", "sh", "-c", script);
     }
 
-    private static String good(Installation node, String... arguments) {
+    static String good(Installation node, String... arguments) {
         var ended = node.query(arguments);
         assertThat(ended.code()).as(ended.all()).isZero();
         return ended.output() + ended.errors();

@@ -350,7 +350,15 @@ final class AnonymousStorage {
                 }
                 Optional<VolumeDirectory> volume = slot.directory(mount.getValue());
                 if (volume.isPresent()) {
-                    slot.endOverlaps(volume.get(), path, task::equals);
+                    List<ContainerState> containers = Aside.of(volume.get()).isEmpty() ? List.of() : slot.containers();
+                    slot.endOverlaps(
+                            volume.get(),
+                            path,
+                            other -> other.equals(task)
+                                    || containers.stream()
+                                            .filter(SlotVolumes::hasEnded)
+                                            .map(SlotVolumes::taskOf)
+                                            .anyMatch(other::equals));
                     slot.engine()
                             .find(slot.names().leftBehind(task, path))
                             .ifPresent(left -> moved.put(path, left.name()));

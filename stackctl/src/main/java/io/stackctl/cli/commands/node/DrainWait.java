@@ -26,20 +26,30 @@ final class DrainWait {
     private final CommandContext context;
     private final ClusterClient client;
     private final Optional<Duration> timeout;
-    private final Deadline deadline;
+    private final boolean movesVolumes;
 
     /** An empty {@code timeout} waits indefinitely. */
-    DrainWait(CommandContext context, ClusterClient client, Optional<Duration> timeout) {
+    DrainWait(CommandContext context, ClusterClient client, Optional<Duration> timeout, boolean movesVolumes) {
         this.context = context;
         this.client = client;
         this.timeout = timeout;
-        this.deadline = Deadline.after(timeout);
+        this.movesVolumes = movesVolumes;
     }
 
     /** {@code name} is the node as the user specified it, and {@code before} has its tasks from before the drain. */
     ExitCode run(NodeId node, String name, Responses.Tasks before) throws ClusterException, InterruptedException {
-        var moved = new MovedTasks(context, before, task -> task.node().equals(Optional.of(node)));
         var volumes = new DrainedVolumes(context, client, node);
+        if (movesVolumes) {
+            var _ = volumes.moveOthers();
+        }
+        ExitCode result = await(node, name, before, volumes);
+        return volumes.hasFailedMove() && result == ExitCode.SUCCESS ? ExitCode.ERROR : result;
+    }
+
+    private ExitCode await(NodeId node, String name, Responses.Tasks before, DrainedVolumes volumes)
+            throws ClusterException, InterruptedException {
+        Deadline deadline = Deadline.after(timeout);
+        var moved = new MovedTasks(context, before, task -> task.node().equals(Optional.of(node)));
         // A small volume can switch between two polls.
         var _ = volumes.switching();
         var message = "";
@@ -77,8 +87,11 @@ final class DrainWait {
                 if (result.isPresent()) {
                     return result.get();
                 }
-            } else if (tasksDone && switching.isEmpty() && reportPinnedTasks(node, name)) {
-                return ExitCode.CANNOT_BE_PLACED;
+            } else if (tasksDone && switching.isEmpty()) {
+                // A task may have written its first files as the drain stopped it.
+                if (!(movesVolumes && volumes.moveOthers()) && reportPinnedTasks(node, name)) {
+                    return ExitCode.CANNOT_BE_PLACED;
+                }
             }
             var status = name + describe(remaining, switching, moved.starting());
             if (!status.equals(message)) {

@@ -22,6 +22,8 @@ final class DrainedVolumes {
     private final ClusterClient client;
     private final NodeId node;
     private final Set<String> switchedServices = new HashSet<>();
+    private final Set<String> attempted = new HashSet<>();
+    private boolean moveFailed;
 
     DrainedVolumes(CommandContext context, ClusterClient client, NodeId node) {
         this.context = context;
@@ -61,16 +63,22 @@ final class DrainedVolumes {
         return !stranded.isEmpty();
     }
 
-    /** Moves the other volumes, and continues after a failure. Returns whether all of them have moved. */
+    /** Moves the other volumes, each at most once, and continues after a failure. Returns whether it has tried any. */
     boolean moveOthers() throws ClusterException, InterruptedException {
-        boolean complete = true;
+        int before = attempted.size();
         for (var volume : onNode(List.of())) {
             // An earlier move takes the other volumes of its services along.
-            if (!switchesByItself(volume) && !onNode(List.of(volume.name())).isEmpty()) {
-                complete &= move(volume.name());
+            if (!switchesByItself(volume)
+                    && !onNode(List.of(volume.name())).isEmpty()
+                    && attempted.add(volume.name())) {
+                moveFailed |= !move(volume.name());
             }
         }
-        return complete;
+        return attempted.size() > before;
+    }
+
+    boolean hasFailedMove() {
+        return moveFailed;
     }
 
     private boolean move(String volume) throws InterruptedException {

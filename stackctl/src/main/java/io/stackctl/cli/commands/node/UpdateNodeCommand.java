@@ -126,8 +126,6 @@ public final class UpdateNodeCommand implements Callable<Integer> {
             return ExitCode.SUCCESS;
         }
         var id = found.get().id();
-        boolean moveFailed = moveVolumes && !new DrainedVolumes(context, client, id).moveOthers();
-        var result = new DrainWait(context, client, limit).run(id, node, before);
-        return moveFailed && result == ExitCode.SUCCESS ? ExitCode.ERROR : result;
+        return new DrainWait(context, client, limit, moveVolumes).run(id, node, before);
     }
 }
