@@ -35,14 +35,6 @@ class ExposureTest {
 
     private final Deploys deploys = new Deploys();
 
-    ExposureTest() {
-        format(14);
-    }
-
-    private void format(int format) {
-        deploys.change(new Change.PutSettings(deploys.state().settings().withFormat(format)));
-    }
-
     private static Node node(String name, DataPath path) {
         Node node = Deploys.node(name);
         var networks = HostNetworks.of(List.of(Ipv4Address.parse(path.address()).orElseThrow()), List.of());
@@ -228,11 +220,11 @@ class ExposureTest {
         assertThat(isEncrypted("shop_default")).isTrue();
     }
 
+    /** Leaves the network as a release before 2.0.0 created it. */
     private void upgradeWithAPlainNetwork() {
-        format(13);
-        addPublicPair(KEY);
+        add(node("a", "192.168.0.1", KEY));
         assertThat(deploy(SHOP)).isEmpty();
-        format(14);
+        addPublicPair(KEY);
     }
 
     @Test

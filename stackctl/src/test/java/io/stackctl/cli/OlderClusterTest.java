@@ -35,6 +35,9 @@ class OlderClusterTest {
     void aDaemonBelowTheMinimumFormatGetsNoChangeButCanBeRead() throws IOException {
         cluster.guarded = true;
         cluster.daemon.readsFormat = 13;
+        cluster.nodes = cluster.nodes.stream()
+                .map(node -> NodeBuilder.withLogFormat(node, 13))
+                .toList();
 
         var deploy = CommandRun.of(cluster, "deploy", "-d", "-c", file(PLAIN), "demo");
 

@@ -3,6 +3,7 @@ package io.stackctl.cli;
 import io.stackctl.cluster.Attempts;
 import io.stackctl.cluster.CreationOrder;
 import io.stackctl.cluster.Desired;
+import io.stackctl.cluster.Feature;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Phase;
@@ -74,7 +75,7 @@ public final class Samples {
                         2_000_000_000L,
                         1L << 32,
                         new TreeMap<>(),
-                        1,
+                        Feature.MINIMUM_FORMAT,
                         Optional.of(new Node.Engine("20.10.24", "1.41", new TreeMap<>(), List.of(), List.of()))),
                 new Node.NodeStatus(state, "", "10.0.0.1"),
                 START,

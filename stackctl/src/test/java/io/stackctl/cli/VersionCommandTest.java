@@ -27,9 +27,9 @@ class VersionCommandTest {
     void aScriptGetsOneResponseWithBoth() {
         assertThat(CommandRun.of(cluster, "version", "--format", "{{.Version}} {{.Daemon.Version}} {{.Daemon.Formats}}")
                         .out())
-                .isEqualTo("development 0.1.0 1-13\n");
+                .isEqualTo("development 0.1.0 1-14\n");
         assertThat(CommandRun.of(cluster, "version", "--format", "json").out())
-                .contains("\"Daemon\":{\"Version\":\"0.1.0\",\"Commit\":\"0123456789ab\",\"Formats\":\"1-13\"}")
+                .contains("\"Daemon\":{\"Version\":\"0.1.0\",\"Commit\":\"0123456789ab\",\"Formats\":\"1-14\"}")
                 .hasLineCount(1);
     }
 

@@ -2,7 +2,6 @@ package io.stackctl.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stackctl.fixtures.Await;
 import io.stackctl.fixtures.Commands;
 import io.stackctl.fixtures.engine.TestEngine;
 import io.stackctl.node.store.ReleasedSamples;
@@ -30,7 +29,7 @@ final class FilledStorage implements AutoCloseable {
         this.node = Installation.ofBuild(release, root, engine.host(), true);
     }
 
-    void fill() throws IOException {
+    void fill() throws IOException, InterruptedException {
         String sample = ReleasedSamples.file(ReleasedSamples.STORAGE, "files").toString();
         Commands.require(List.of("cp", "-r", sample, files().toString()));
         Path log = root.resolve("fill-storage.log");
@@ -45,11 +44,11 @@ final class FilledStorage implements AutoCloseable {
                 .redirectOutput(log.toFile())
                 .start();
         try {
-            Await.until("the script has ended", Duration.ofMinutes(6), () -> !script.isAlive());
+            boolean succeeded = script.waitFor(Duration.ofMinutes(6)) && script.exitValue() == 0;
+            assertThat(succeeded).as(Files.readString(log)).isTrue();
         } finally {
             script.destroy();
         }
-        assertThat(script.exitValue()).as(Files.readString(log)).isZero();
     }
 
     Installation node() {

@@ -18,8 +18,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("cluster")
 @EnabledIfSystemProperty(named = "record.release", matches = ".+")
 class StorageRecorder {
-    /** Records the engine's side, and what the release prints. The arguments are the release, the engine and the sample. */
-    private static final String SAVE = """
+    /** Records the engine's side, and what the release prints. */
+    private static String saveScript(Path release, String engine, Path sample) {
+        return """
             set -eu
             PATH='%s/bin':$PATH sample='%3$s'
             export DOCKER_HOST='%2$s'
@@ -33,7 +34,8 @@ class StorageRecorder {
             docker inspect $(docker ps --all --quiet) | gzip -9n >"$sample/containers.json.gz"
             tar --format=pax --xattrs --numeric-owner -czf "$sample/volumes.tar.gz" \\
               -C "$(docker info --format '{{.DockerRootDir}}')/volumes" $(docker volume ls --quiet)
-            """;
+            """.formatted(release, engine, sample);
+    }
 
     @Test
     void record(@TempDir Path root) throws Exception {
@@ -43,7 +45,7 @@ class StorageRecorder {
                 var storage = new FilledStorage(release, engine, root)) {
             storage.fill();
             Installation node = storage.node();
-            var saved = node.shell(SAVE.formatted(release, engine.host(), sample));
+            var saved = node.shell(saveScript(release, engine.host(), sample));
             assertThat(saved.code()).as(saved.all()).isZero();
             Files.writeString(sample.resolve("host-directory.txt"), storage.hostDirectory() + "\n");
             archive(storage.hostDirectory(), sample.resolve("host-directory.tar.gz"));

@@ -69,7 +69,10 @@ class ConditionReportTest {
 
         manager.endSession();
         awaitSession(2);
-        manager.received.clear();
+        // The second session may have sent its report already.
+        do {
+            manager.received.removeFirst();
+        } while (!manager.received.getFirst().hasHello());
         sendFormat(Feature.MINIMUM_FORMAT);
         awaitProblems(Map.of(Kind.DNS, Advice.of("no server responds")));
 
@@ -112,6 +115,15 @@ class ConditionReportTest {
         manager.failSession(Status.INVALID_ARGUMENT);
 
         awaitLongPause();
+    }
+
+    @Test
+    void anAgentStaysAwayFromALeaderThatCannotReadItsHello() {
+        manager.rejectsHello = true;
+        manager.endSession();
+
+        Await.until("the agent pauses", LIMIT, () -> agent.reconnectDelay().compareTo(Duration.ofMinutes(1)) >= 0);
+        assertThat(manager.sessions()).isEqualTo(2);
     }
 
     @Test

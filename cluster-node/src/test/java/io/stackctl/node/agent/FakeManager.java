@@ -34,6 +34,9 @@ final class FakeManager implements ManagerLink {
     /** Whether a quorum confirms this manager's leadership. */
     volatile boolean confirms = true;
 
+    /** Whether new sessions fail as those of a leader that cannot read the Hello message. */
+    volatile boolean rejectsHello;
+
     volatile boolean reachable = true;
     /** How often the agent reported this manager's state as outdated. */
     final AtomicInteger outdated = new AtomicInteger();
@@ -112,8 +115,12 @@ final class FakeManager implements ManagerLink {
         }
         var queue = new LinkedBlockingQueue<Optional<ManagerMessage>>();
         queue.add(Optional.of(ManagerMessage.newBuilder()
-                .setWelcome(Welcome.newBuilder().setClusterId(cluster).setHeartbeatMillis(50))
-                .build()));
+                        .setWelcome(Welcome.newBuilder().setClusterId(cluster).setHeartbeatMillis(50))
+                        .build())
+                .filter(_ -> !rejectsHello));
+        if (rejectsHello) {
+            failure = Optional.of(Status.INVALID_ARGUMENT);
+        }
         toAgent = queue;
         sequence = 0;
         sessions.incrementAndGet();

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.Status;
 import io.stackctl.cluster.StoredSecret;
@@ -81,8 +82,16 @@ class ReleasedDataTest {
         assertThat(replayed.specs()).isEqualTo(backup.specs());
         assertThat(replayed.configs()).isEqualTo(backup.configs());
         assertThat(replayed.volumes()).isEqualTo(backup.volumes());
-        assertThat(replayed.volumes().keys())
-                .contains("shop_kept.1.store", "shop_displaced.1.store", "shop_overlap.1.store");
+        assertThat(replayed.volumes().keys()).contains("shop_kept.1.store", "shop_displaced.1.store");
+        assertThat(replayed.services()
+                        .values()
+                        .filter(service -> replayed.tasks()
+                                .of(service.id())
+                                .values()
+                                .anyMatch(task -> task.alive()
+                                        && !task.status().writtenStorage().isEmpty()))
+                        .map(Service::name))
+                .contains("shop_kept", "shop_overlap", "shop_host");
     }
 
     @Test

@@ -59,8 +59,12 @@ class FederationRequestsTest {
     }
 
     private void addRule() {
-        assertThat(query(new FederationRequests.AddRule(ID, RULE, Consent.NONE)))
+        assertThat(query(new FederationRequests.AddRule(ID, RULE, accepting(RULE))))
                 .isEmpty();
+    }
+
+    private static Consent accepting(TrustRule rule) {
+        return new Consent(List.of("expose:trust/" + rule.name()), "tester");
     }
 
     private FederationRequests.Exchange exchange(String token) {
@@ -121,7 +125,7 @@ class FederationRequestsTest {
                 List.of("push"),
                 Optional.empty());
 
-        assertThat(query(new FederationRequests.AddRule(ID, rule, Consent.NONE)))
+        assertThat(query(new FederationRequests.AddRule(ID, rule, accepting(rule))))
                 .isEmpty();
     }
 }
