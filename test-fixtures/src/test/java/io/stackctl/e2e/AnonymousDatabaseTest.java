@@ -31,7 +31,7 @@ class AnonymousDatabaseTest {
                     LabCluster.LIMIT,
                     () -> cluster.tasks(manager, "shop").stream()
                             .anyMatch(task -> task.name().startsWith("shop_released")
-                                    && task.error().contains("anonymous volume at /pg")));
+                                    && task.error().contains("shop_released.1.pg")));
             manager.good("node", "update", "--availability", "active", home);
             cluster.deployed(manager, "shop", file(1));
             assertThat(cluster.containers()).isEqualTo(containers);

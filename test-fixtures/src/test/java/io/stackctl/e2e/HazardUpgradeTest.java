@@ -29,7 +29,7 @@ class HazardUpgradeTest {
         String oldCli = previous.resolve("bin/stackctl") + " ";
         try (var engine = TestEngine.start(EngineOptions.withLiveRestore());
                 var node = Installation.ofBuild(previous, root, engine.host(), true)) {
-            expect(0, node.shell(oldCli + deploy("data", "")));
+            expect(0, node.shell(oldCli + deploy("data", "") + " --accept overlap:shop_web"));
             expect(0, node.query("exec", "shop_db", "--", "sh", "-c", "echo a >/data/rows; echo b >/store/rows"));
             String tasks = expect(0, run(node, TASKS));
 

@@ -1,6 +1,7 @@
 package io.stackctl.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertAll;
 
 import io.stackctl.fixtures.Await;
 import io.stackctl.fixtures.Commands;
@@ -65,8 +66,9 @@ class StorageUpgradeTest {
             deploy(storage, 3);
 
             assertThat(containers(storage)).hasSameSizeAs(containers).doesNotContainAnyElementsOf(containers);
-            assertThat(filesInVolumes(storage)).containsAll(oldCopies);
-            assertServicesSeeTheirFiles(storage);
+            assertAll(
+                    () -> assertThat(oldCopies).allMatch(filesInVolumes(storage)::contains, "still exists"),
+                    () -> assertServicesSeeTheirFiles(storage));
         }
     }
 
