@@ -102,7 +102,8 @@ public final class BackupCoverage {
             }
             Map<Reason, List<NodeId>> byReason = new TreeMap<>();
             for (NodeId node : nodes) {
-                if (!isCovered(mount, node)) {
+                if (!isCovered(mount, node)
+                        && !VolumeCopy.volume(state, mount.name()).unwritten().contains(node)) {
                     Reason reason = excluded ? Reason.EXCLUDED : reasonOn(node, mount, copies);
                     byReason.computeIfAbsent(reason, _ -> new ArrayList<>()).add(node);
                 }
@@ -125,7 +126,7 @@ public final class BackupCoverage {
             case DISPOSABLE -> Optional.of(Reason.DISPOSABLE);
             case SHARED -> Optional.of(Reason.SHARED_STORAGE);
             case VARIABLE_NAME -> Optional.of(Reason.VARIABLE_NAME);
-            case FILE_PER_NODE -> Optional.of(Reason.FILE_PER_NODE);
+
             case TASK -> Optional.of(Reason.TASK_STORAGE);
             case DATA_DIRECTORY, OTHER_HOST_PATH ->
                 sources.hostPath(mount.name()).isPresent() ? Optional.empty() : Optional.of(Reason.HOST_PATH);

@@ -22,7 +22,7 @@ public record CoverageGap(
         HOST_PATH("it is a host path without x-backup"),
         SHARED_STORAGE("it has a volume plugin or a device"),
         VARIABLE_NAME("its name depends on the node or the task"),
-        FILE_PER_NODE("each node has its own copy of this file"),
+
         TASK_STORAGE("it is deleted with its task"),
         OLD_COPY("a task writes to a copy that the cluster has given up"),
         MISSING_SPEC("its spec is missing");

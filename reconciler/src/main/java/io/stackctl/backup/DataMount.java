@@ -47,8 +47,7 @@ record DataMount(
         SHARED,
         /** A volume whose name depends on the node or the task. */
         VARIABLE_NAME,
-        /** A project's file of which each node has its own copy. */
-        FILE_PER_NODE,
+
         /** An anonymous volume or a writable upload, which is deleted with its task. */
         TASK,
         DATA_DIRECTORY,
@@ -118,10 +117,7 @@ record DataMount(
     }
 
     private static Storage storageOf(ServiceSpec spec, MountSpec.Volume volume, boolean hasStableName) {
-        if (ArchiveConfigs.isFilePerNode(volume) && !VolumeMount.isOneOff(spec)) {
-            return Storage.FILE_PER_NODE;
-        }
-        if (volume.disposable()
+        if (Mounts.of(spec, volume).disposable()
                 || "tmpfs".equals(volume.effectiveDriver().options().get("type"))) {
             return Storage.DISPOSABLE;
         }

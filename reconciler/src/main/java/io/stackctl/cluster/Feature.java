@@ -3,10 +3,7 @@ package io.stackctl.cluster;
 /** The features that need a newer manager, agent or client, each with the log format that added it. A feature is deleted, with its checks, once {@link #MINIMUM_FORMAT} has it. */
 public enum Feature {
     /** Nodes report which mounts their tasks have not written, and the cluster remembers where replicas have files. */
-    OBSERVED_STORAGE(15),
-
-    /** A task runs where its predecessor has written a project's file, of which each node has a copy. */
-    FILES_PER_NODE(14);
+    OBSERVED_STORAGE(15);
 
     /** The format of 2.0.0, the oldest release whose daemons and CLIs work with this one. Data of every earlier format still opens. */
     public static final int MINIMUM_FORMAT = 14;

@@ -22,6 +22,7 @@ import java.util.TreeSet;
  *     external; absent if no declaration is recorded
  * @param restores the unfinished restores from a backup, at most one per copy
  * @param standby internal; present if the volume has or needs a standby
+ * @param unwritten the nodes whose current copy has nothing but the project's files, which any node can get again
  */
 public record LocalVolume(
         String name,
@@ -30,7 +31,8 @@ public record LocalVolume(
         Optional<Transfer> transfer,
         Optional<String> owner,
         List<Restore> restores,
-        Optional<StandbyState> standby) {
+        Optional<StandbyState> standby,
+        SortedSet<NodeId> unwritten) {
     /** The state of the volume on one node. */
     public enum Copy {
         /** Holds the data in use. Tasks are scheduled on its node. */
@@ -109,6 +111,16 @@ public record LocalVolume(
     public LocalVolume {
         restores = List.copyOf(restores);
         copies = Immutable.sorted((Map<NodeId, Copy>) copies);
+        // A transfer or a restore can replace the files, and a standby follows one copy.
+        var observed = new TreeSet<NodeId>();
+        if (transfer.isEmpty() && restores.isEmpty() && standby.isEmpty()) {
+            for (NodeId node : unwritten) {
+                if (copies.get(node) == Copy.CURRENT) {
+                    observed.add(node);
+                }
+            }
+        }
+        unwritten = Immutable.sorted(observed);
     }
 
     /** A volume that is on no node yet. */
@@ -120,7 +132,8 @@ public record LocalVolume(
                 Optional.empty(),
                 Optional.empty(),
                 List.of(),
-                Optional.empty());
+                Optional.empty(),
+                new TreeSet<>());
     }
 
     /** The nodes with a current copy. */
@@ -132,6 +145,23 @@ public record LocalVolume(
 
     public boolean isOn(NodeId node) {
         return copies.get(node) == Copy.CURRENT;
+    }
+
+    /** Whether the node has a current copy that may hold more than the project's files. */
+    public boolean hasDataOn(NodeId node) {
+        return isOn(node) && !unwritten.contains(node);
+    }
+
+    /** Whether there are current copies, and none holds more than the project's files. */
+    public boolean isUnwritten() {
+        return !unwritten.isEmpty() && unwritten.equals(nodes());
+    }
+
+    /** Has no effect on a copy that is not current, or on a volume with a transfer, a restore or a standby. */
+    public LocalVolume withUnwritten(NodeId node, boolean isUnwritten) {
+        var changed = new TreeSet<>(unwritten);
+        var _ = isUnwritten ? changed.add(node) : changed.remove(node);
+        return new LocalVolume(name, copies, claims, transfer, owner, restores, standby, changed);
     }
 
     /** The replicas whose data is on the node. */
@@ -147,27 +177,27 @@ public record LocalVolume(
         }
         var changed = new TreeMap<>(copies);
         changed.put(node, copy);
-        return new LocalVolume(name, changed, claims, transfer, owner, restores, standby);
+        return new LocalVolume(name, changed, claims, transfer, owner, restores, standby, unwritten);
     }
 
     public LocalVolume with(Claim claim, NodeId node) {
-        return new LocalVolume(name, copies, claims.with(claim, node), transfer, owner, restores, standby);
+        return new LocalVolume(name, copies, claims.with(claim, node), transfer, owner, restores, standby, unwritten);
     }
 
     public LocalVolume with(Optional<Transfer> other) {
-        return new LocalVolume(name, copies, claims, other, owner, restores, standby);
+        return new LocalVolume(name, copies, claims, other, owner, restores, standby, unwritten);
     }
 
     public LocalVolume ownedBy(String stack) {
-        return new LocalVolume(name, copies, claims, transfer, Optional.of(stack), restores, standby);
+        return new LocalVolume(name, copies, claims, transfer, Optional.of(stack), restores, standby, unwritten);
     }
 
     public LocalVolume withRestores(List<Restore> others) {
-        return new LocalVolume(name, copies, claims, transfer, owner, others, standby);
+        return new LocalVolume(name, copies, claims, transfer, owner, others, standby, unwritten);
     }
 
     public LocalVolume withStandby(Optional<StandbyState> other) {
-        return new LocalVolume(name, copies, claims, transfer, owner, restores, other);
+        return new LocalVolume(name, copies, claims, transfer, owner, restores, other, unwritten);
     }
 
     /** Whether the restore keeps tasks from mounting the volume on the node. */
@@ -183,7 +213,7 @@ public record LocalVolume(
     }
 
     public LocalVolume without(Claim claim) {
-        return new LocalVolume(name, copies, claims.without(claim), transfer, owner, restores, standby);
+        return new LocalVolume(name, copies, claims.without(claim), transfer, owner, restores, standby, unwritten);
     }
 
     /**
@@ -196,7 +226,7 @@ public record LocalVolume(
         for (var claim : claimsOn(node)) {
             kept = kept.without(claim);
         }
-        return new LocalVolume(name, remaining, kept, transfer, owner, restores, standby);
+        return new LocalVolume(name, remaining, kept, transfer, owner, restores, standby, unwritten);
     }
 
     /**

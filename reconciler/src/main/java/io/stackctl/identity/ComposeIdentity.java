@@ -6,7 +6,6 @@ import io.stackctl.spec.DockerSocket;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.Namespace;
 import io.stackctl.spec.ServiceSpec;
-import io.stackctl.spec.archive.ArchiveConfigs;
 import io.stackctl.spec.project.ProjectLabels;
 import io.stackctl.spec.project.ProjectLifecycle;
 import io.stackctl.spec.project.SharedNamespaces;
@@ -109,8 +108,9 @@ public final class ComposeIdentity {
 
     private static boolean mayKeepData(ServiceSpec spec) {
         return AnonymousVolumes.mounts(spec).stream()
-                .filter(mount -> !mount.readOnly() && !isDockerSocket(mount) && !ArchiveConfigs.isFilePerNode(mount))
-                .anyMatch(mount -> mount instanceof MountSpec.Bind || mount instanceof MountSpec.Volume);
+                .filter(mount -> !mount.readOnly() && !isDockerSocket(mount))
+                .anyMatch(mount -> mount instanceof MountSpec.Bind
+                        || (mount instanceof MountSpec.Volume volume && !volume.spreads()));
     }
 
     private static boolean isDockerSocket(MountSpec mount) {

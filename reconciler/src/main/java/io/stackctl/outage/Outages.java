@@ -121,9 +121,7 @@ public final class Outages {
     }
 
     private static boolean mayShareSocket(ServiceSpec spec) {
-        return Mounts.of(spec).stream()
-                .anyMatch(
-                        mount -> mount.isShareable() && !(mount.place() == Mount.Place.PROJECT && mount.disposable()));
+        return Mounts.of(spec).stream().anyMatch(Mount::isShareable);
     }
 
     private List<Outage> interruptionsOf(ServiceVersion old, Extent extent) {

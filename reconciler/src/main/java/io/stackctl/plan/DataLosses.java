@@ -162,7 +162,7 @@ final class DataLosses {
         for (LocalVolume volume : state.volumes()) {
             String owner = volume.owner().orElse("");
             boolean ownedByAnotherStack = !owner.isEmpty() && !owner.equals(stack);
-            if (!ownedByAnotherStack) {
+            if (!ownedByAnotherStack && !volume.isUnwritten()) {
                 volume.claims()
                         .keys()
                         .filter(claim -> claim.slot() == 1 && claim.service().startsWith(stack + "_"))
@@ -344,9 +344,12 @@ final class DataLosses {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** Records a data loss, unless no task has used the volume yet. */
+    /** Records a data loss, unless no task has used the volume yet, or it has only the project's files. */
     private void addIfUsed(Service live, Unreachable loss) {
         Optional<LocalVolume> recorded = state.volumes().get(loss.data().volume());
+        if (recorded.filter(LocalVolume::isUnwritten).isPresent()) {
+            return;
+        }
         if (recorded.isPresent() && !recorded.get().nodes().isEmpty()) {
             add(live.name(), loss, recorded.get().nodes());
             return;

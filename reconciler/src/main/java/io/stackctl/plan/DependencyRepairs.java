@@ -92,7 +92,7 @@ final class DependencyRepairs {
      */
     static boolean replacesFilesOf(ServiceSpec running, ServiceSpec wanted, ServiceSpec other) {
         return ArchiveConfigs.projectVolumes(wanted.container()).stream()
-                .filter(mount -> !ArchiveConfigs.isFilePerNode(mount))
+                .filter(mount -> !mount.spreads())
                 .map(MountSpec.Volume::name)
                 .filter(volume -> !mountsOf(other, volume).isEmpty())
                 .anyMatch(volume -> !filesFor(running, volume).containsAll(filesFor(wanted, volume)));

@@ -31,7 +31,10 @@ final class SeparatedServices {
         var pairs = new TreeMap<String, Pair>();
         for (PlannedService service : constrained) {
             for (VolumeMount mount : VolumeMount.of(service.spec())) {
-                if (mount.pinsToNode() && copies(after, mount.name()) <= 1 && isNewUse(service, mount)) {
+                if (mount.pinsToNode()
+                        && mount.files() != VolumeMount.Files.SPREAD
+                        && copies(after, mount.name()) <= 1
+                        && isNewUse(service, mount)) {
                     users.getOrDefault(mount.name(), List.of()).stream()
                             .filter(other -> sharesWrites(other, mount) && areApart(after, service.spec(), other))
                             .findFirst()

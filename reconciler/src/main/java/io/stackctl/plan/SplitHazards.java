@@ -67,6 +67,7 @@ final class SplitHazards {
         List<VolumeMount> ofSecondReplica = VolumeMount.of(spec, new Slot.Replica(2));
         return VolumeMount.of(spec, new Slot.Replica(1)).stream()
                 .filter(mount -> mount.pinsToNode() && !mount.readOnly() && ofSecondReplica.contains(mount))
+                .filter(mount -> mount.files() != VolumeMount.Files.SPREAD)
                 .map(VolumeMount::name)
                 .toList();
     }

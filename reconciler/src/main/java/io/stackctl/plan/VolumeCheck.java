@@ -22,6 +22,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -44,7 +45,8 @@ final class VolumeCheck {
             var slots = slots(after, service);
             var obstacles = slots.stream()
                     .map(slot -> volumes.allowed(after, service.spec(), slot))
-                    .flatMap(allowed -> obstacle(after, service, allowed).stream())
+                    .flatMap(allowed ->
+                            divergedFile(after, service).or(() -> obstacle(after, service, allowed)).stream())
                     .toList();
             if (!obstacles.isEmpty()) {
                 draft.refusals.add(new Unplaceable(
@@ -73,7 +75,9 @@ final class VolumeCheck {
             var slots = slots(after, service);
             for (var slot : slots) {
                 var created = VolumeMount.of(spec, slot).stream()
-                        .filter(mount -> mount.pinsToNode() && VolumeReasons.isNew(after, mount.name()))
+                        .filter(mount -> mount.pinsToNode()
+                                && mount.files() != VolumeMount.Files.SPREAD
+                                && VolumeReasons.isNew(after, mount.name()))
                         .map(VolumeMount::name)
                         .toList();
                 if (created.isEmpty()
@@ -151,6 +155,32 @@ final class VolumeCheck {
                 service.spec(), SlotTasks.all(state.tasks().of(service.after().id())), state.nodes());
         return Stream.concat(slots.kept().stream().map(SlotTasks::slot), slots.missing().stream())
                 .toList();
+    }
+
+    /** A file that is to have one copy from now on, while tasks have written several. */
+    private static Optional<Unplaceable.NodeReason> divergedFile(ClusterState state, PlannedService service) {
+        List<String> spread = service.liveSpec().stream()
+                .flatMap(live -> VolumeMount.of(live).stream())
+                .filter(mount -> mount.files() == VolumeMount.Files.SPREAD)
+                .map(VolumeMount::name)
+                .toList();
+        for (VolumeMount mount : spread.isEmpty() ? List.<VolumeMount>of() : VolumeMount.of(service.spec())) {
+            LocalVolume volume = state.volumes().get(mount.name()).orElseGet(() -> LocalVolume.named(mount.name()));
+            SortedSet<NodeId> written = volume.nodes();
+            written.removeAll(volume.unwritten());
+            if (mount.pinsToNode()
+                    && mount.files() == VolumeMount.Files.SHARED
+                    && spread.contains(mount.name())
+                    && written.size() > 1) {
+                return Optional.of(new Unplaceable.NodeReason(
+                        VolumeReasons.names(state, written),
+                        "each has a written copy of volume " + mount.name()
+                                + "; give up all but one with `stackctl volume move --use-existing --from SOURCE "
+                                + mount.name()
+                                + " NODE`, which keeps their files in old copies, and deploy again"));
+            }
+        }
+        return Optional.empty();
     }
 
     private static Optional<Unplaceable.NodeReason> obstacle(

@@ -1,6 +1,7 @@
 package io.stackctl.plan;
 
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.volume.VolumeMount;
@@ -32,7 +33,13 @@ final class VolumeSharing {
             SortedSet<NodeId> nodes = nodes(placed, name);
             var services = new TreeSet<String>();
             users.getOrDefault(name, List.of()).forEach(spec -> services.add(spec.name()));
-            if (nodes.size() > 1 && services.size() > 1) {
+            boolean isHarmless =
+                    placed.volumes().get(name).filter(LocalVolume::isUnwritten).isPresent()
+                            && users.getOrDefault(name, List.of()).stream()
+                                    .flatMap(VolumeSharing::localMounts)
+                                    .noneMatch(mount ->
+                                            mount.name().equals(name) && mount.files() != VolumeMount.Files.SPREAD);
+            if (nodes.size() > 1 && services.size() > 1 && !isHarmless) {
                 var hostnames = new TreeSet<String>();
                 nodes.forEach(node -> hostnames.add(VolumeReasons.name(after, node)));
                 warnings.add("volume " + name + " is local to each node: the tasks of "

@@ -46,7 +46,7 @@ final class WritableUploadLosses {
             for (MountSpec.Volume mount : ArchiveConfigs.projectVolumes(spec.container())) {
                 SortedSet<NodeId> nodes =
                         nodesWithWritableCopy(state, service.before().orElseThrow(), mount.target());
-                if (!nodes.isEmpty() && !ArchiveConfigs.isFilePerNode(mount)) {
+                if (!nodes.isEmpty() && !mount.spreads()) {
                     uploads.add(new ReplacedUpload(
                             spec.name(), mount.target(), mount.name().orElseThrow(), nodes));
                 }

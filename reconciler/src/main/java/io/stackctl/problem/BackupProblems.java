@@ -53,9 +53,7 @@ final class BackupProblems {
             case SHARED_STORAGE, VARIABLE_NAME ->
                 Remedy.of("back it up where it is stored, and "
                         + (standalone ? addLabel : "set the volume's x-backup to false"));
-            case FILE_PER_NODE ->
-                Remedy.of("add :ro to the mount if tasks only read it, add x-bind: sync to keep one copy, or "
-                        + addLabel);
+
             // Adding a mount only to give it x-backup would replace the task, and delete the data.
             case TASK_STORAGE -> Remedy.of("copy the data to a named volume, or " + addLabel);
             case OLD_COPY -> Remedy.of("decide which copy to keep; see docs/reference/volumes.md");

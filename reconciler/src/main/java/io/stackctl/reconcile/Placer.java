@@ -68,10 +68,8 @@ final class Placer implements Stage {
         draft.addresses().load(draft.state(), networksThatMayNeedGateways(draft, candidates));
         // Tasks that use volumes or belong to a co-located group go first, because they have the fewest eligible nodes.
         var slotHomes = new SlotHomes(draft);
-        Function<Candidate, Optional<VolumeScheduler.Home>> home = candidate -> slotHomes
-                .of(draft.spec(candidate.service()), candidate.slotTasks(), candidate.task())
-                .or(() -> FileHomes.of(draft.state(), candidate.service(), candidate.slotTasks(), candidate.task())
-                        .map(node -> new VolumeScheduler.Home(node, Optional.empty())));
+        Function<Candidate, Optional<VolumeScheduler.Home>> home =
+                candidate -> slotHomes.of(draft.spec(candidate.service()), candidate.slotTasks(), candidate.task());
         var byVolumes = candidates.stream()
                 .collect(Collectors.partitioningBy(candidate -> VolumeMount.any(draft.spec(candidate.task()))
                         || home.apply(candidate).isPresent()
@@ -321,7 +319,10 @@ final class Placer implements Stage {
     }
 
     private static void place(TickDraft draft, Candidate candidate, NodeId node, List<Change> volumes) {
-        Task task = candidate.task();
+        Task task = candidate
+                .overlapping()
+                .map(old -> ProjectMoves.afterPredecessor(draft, candidate.task(), node, old))
+                .orElse(candidate.task());
         switch (Addresses.allocateGateways(draft, task, node)) {
             case Addresses.Allocation.Unavailable(var reason, var _) ->
                 markPending(draft, candidate.service(), task, new WaitReason.Network(reason));

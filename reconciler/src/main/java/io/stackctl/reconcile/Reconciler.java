@@ -20,6 +20,8 @@ public final class Reconciler {
             new AnonymousVolumeRecorder(),
             new WrittenVolumeRecorder(),
             new VolumeLocator(),
+            new ProjectCopyRecorder(),
+            new ProjectMoves(),
             new ReplicaFilesRecorder(),
             new LateWrites(),
             // A promotion needs current standby records, and begins a transfer whose tasks the next stage stops.

@@ -86,6 +86,7 @@ final class Starter implements Stage {
         var obstacle = order.blockingDependency(service, slotTasks, task)
                 .map(Dependency::waitReason)
                 .or(() -> writers.waitReason(task))
+                .or(() -> ProjectMoves.waitReason(draft, task))
                 .or(() -> NamespaceJoins.waitReason(draft, task));
         if (obstacle.isPresent()) {
             markWaiting(draft, service, task, obstacle.get());

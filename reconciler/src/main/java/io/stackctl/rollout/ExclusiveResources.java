@@ -43,9 +43,7 @@ public final class ExclusiveResources {
         return Stream.concat(current.stream(), Mounts.of(next).stream())
                 .filter(mount -> needsOneWriter(next, mount))
                 .filter(mount -> mount.place() != Mount.Place.PROJECT
-                        || !(mount.disposable()
-                                || current.stream()
-                                        .anyMatch(own -> own.hasSameFilesAs(mount) && own.isOriginalFor(old))))
+                        || current.stream().noneMatch(own -> own.hasSameFilesAs(mount) && own.isOriginalFor(old)))
                 .distinct()
                 .toList();
     }

@@ -15,6 +15,7 @@ import io.stackctl.spec.DataDirectory;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.Restart;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.archive.ArchiveConfigs;
 import io.stackctl.spec.project.Colocation;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -69,7 +70,7 @@ public final class Rebalance {
         if (service.progress() instanceof Progress.Rolling || service.progress() instanceof Progress.Paused) {
             return Optional.of("it is being updated");
         }
-        return localVolume(spec)
+        return localVolume(state, spec)
                 .map(name -> "its volume " + name + " is local to the node and would not move")
                 .or(() -> writtenDirectory(state, service)
                         .map(path -> "its directory " + path + " is local to the node and would not move"))
@@ -86,9 +87,21 @@ public final class Rebalance {
                 .findFirst();
     }
 
-    private static Optional<String> localVolume(ServiceSpec spec) {
+    /** Tasks move one by one, so those that share a copy stay. */
+    private static boolean isMovable(ClusterState state, ServiceSpec spec, Mount mount) {
+        boolean spreads = ArchiveConfigs.projectVolumes(spec.container()).stream()
+                .anyMatch(volume -> volume.name().equals(Optional.of(mount.source())) && volume.spreads());
+        return mount.place() == Mount.Place.PROJECT
+                && state.volumes()
+                        .get(mount.source())
+                        .filter(volume -> volume.isUnwritten()
+                                && (spreads || volume.claims().size() <= 1))
+                        .isPresent();
+    }
+
+    private static Optional<String> localVolume(ClusterState state, ServiceSpec spec) {
         return Mounts.of(spec).stream()
-                .filter(Mount::isOnNodeDisk)
+                .filter(mount -> mount.isOnNodeDisk() && !isMovable(state, spec, mount))
                 .map(Mount::source)
                 .findFirst()
                 .or(() -> DataDirectory.of(spec).stream()

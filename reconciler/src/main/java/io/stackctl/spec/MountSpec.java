@@ -1,5 +1,6 @@
 package io.stackctl.spec;
 
+import io.stackctl.spec.project.SourceLabel;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -69,14 +70,19 @@ public sealed interface MountSpec {
                     && !effective.options().containsKey("device");
         }
 
-        /** Whether tasks may move to another node and leave the data behind, as is acceptable for a cache. */
+        /** Whether tasks may move to another node and leave the data behind, as is acceptable for a cache. On a project's file, the label is how 2.0.0 said that it is not {@link #shared}. */
         public boolean disposable() {
-            return "true".equals(labels.get(DISPOSABLE_LABEL));
+            return "true".equals(labels.get(DISPOSABLE_LABEL)) && !labels.containsKey(SourceLabel.FILE_LABEL);
         }
 
         /** Whether all replicas of a service use the same data, as they do with {@code docker compose}. */
         public boolean shared() {
-            return "true".equals(labels.get(SHARED_LABEL));
+            return "true".equals(labels.get(SHARED_LABEL)) && !"true".equals(labels.get(DISPOSABLE_LABEL));
+        }
+
+        /** Whether this is a project's file of which each node may have a copy. */
+        public boolean spreads() {
+            return labels.containsKey(SourceLabel.FILE_LABEL) && !shared();
         }
 
         /** Whether the volume has a driver or labels, as every non-external volume of a stack does. */

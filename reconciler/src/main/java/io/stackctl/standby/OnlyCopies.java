@@ -18,7 +18,7 @@ public final class OnlyCopies {
         var storage = new SharedStorage(state);
         List<String> volumes = state.volumes()
                 .values()
-                .filter(volume -> volume.isOn(node) && storage.isLocalOn(volume, node))
+                .filter(volume -> volume.hasDataOn(node) && storage.isLocalOn(volume, node))
                 .filter(volume -> volume.standby()
                         .flatMap(standby -> standby.copy())
                         .filter(copy -> !copy.outdated())

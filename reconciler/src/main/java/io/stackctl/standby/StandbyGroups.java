@@ -13,6 +13,7 @@ import io.stackctl.spec.StandbyPolicy;
 import io.stackctl.spec.project.Colocation;
 import io.stackctl.volume.VolumeMount;
 import io.stackctl.volume.VolumeNames;
+import io.stackctl.volume.VolumeUsers;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,10 +23,12 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the volumes that must be copied and promoted together, because their services need them on one node. */
 public final class StandbyGroups {
     private final ClusterState state;
+    private @Nullable VolumeUsers users;
     private final List<GroupMember> members = new ArrayList<>();
     private final SortedMap<String, List<Integer>> membersByVolume = new TreeMap<>();
     private final SortedMap<String, List<Integer>> membersByService = new TreeMap<>();
@@ -76,7 +79,14 @@ public final class StandbyGroups {
         if (spec.mode().onEachNode() || RunOnce.source(spec).isPresent()) {
             return;
         }
-        for (GroupMember member : GroupMember.of(key, spec)) {
+        for (GroupMember all : GroupMember.of(key, spec)) {
+            var member = new GroupMember(
+                    key,
+                    spec,
+                    all.replicas(),
+                    all.mounts().stream()
+                            .filter(mount -> !isSpreadOverServices(mount))
+                            .toList());
             append(membersByService, spec.name(), members.size());
             member.mounts().forEach(mount -> append(membersByVolume, mount.name(), members.size()));
             members.add(member);
@@ -92,6 +102,22 @@ public final class StandbyGroups {
                         .forEach(name -> policies.merge(name, policy.get(), StandbyPolicy::combine));
             }
         }
+    }
+
+    /** Such a file can have a copy on any node, so one standby cannot follow it. */
+    private boolean isSpreadOverServices(VolumeMount mount) {
+        if (mount.files() != VolumeMount.Files.SPREAD) {
+            return false;
+        }
+        if (users == null) {
+            users = VolumeUsers.of(state);
+        }
+        return users.of(mount.name()).stream()
+                        .filter(user -> !user.derived())
+                        .map(user -> user.spec().name())
+                        .distinct()
+                        .count()
+                > 1;
     }
 
     private static <T> void append(SortedMap<String, List<T>> index, String key, T value) {

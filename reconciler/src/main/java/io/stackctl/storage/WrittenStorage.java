@@ -39,8 +39,8 @@ public record WrittenStorage(String name, boolean local) {
 
     /** The storage that the mount would write if it were writable. */
     static Optional<WrittenStorage> behind(ServiceSpec spec, Mount mount, Slot slot) {
-        boolean perNode = mount.place() == Mount.Place.PROJECT && mount.disposable();
-        return mount.isStorage() && !mount.source().isEmpty() && !perNode
+
+        return mount.isStorage() && !mount.source().isEmpty()
                 ? Optional.of(new WrittenStorage(
                         expandPlaceholders(mount.source(), spec, slot), mount.place() != Mount.Place.REMOTE))
                 : Optional.empty();

@@ -81,7 +81,7 @@ final class GroupLocation {
 
     private Result locate() {
         var conflicting = singleNodeMembers.stream()
-                .filter(GroupLocation::needsSeveralNodes)
+                .filter(member -> needsSeveralNodes(member.spec()))
                 .findFirst();
         if (conflicting.isPresent()) {
             return new Result.NoCommonNode(
@@ -225,8 +225,7 @@ final class GroupLocation {
                         .isPresent();
     }
 
-    private static boolean needsSeveralNodes(Member member) {
-        var spec = member.spec();
+    static boolean needsSeveralNodes(ServiceSpec spec) {
         boolean exclusivePort = spec.ports().stream()
                 .anyMatch(port -> port.mode() == PortSpec.PublishMode.HOST
                         && port.published().isPresent());

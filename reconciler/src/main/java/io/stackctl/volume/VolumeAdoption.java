@@ -7,6 +7,7 @@ import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeCondition;
 import io.stackctl.cluster.NodeId;
+import io.stackctl.mount.Mounts;
 import io.stackctl.schedule.Constraints;
 import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.Mode;
@@ -92,7 +93,9 @@ public record VolumeAdoption(List<Change> changes, List<String> notes, List<Stri
         for (var spec : services) {
             boolean pinned = !spec.mode().onEachNode() && RunOnce.source(spec).isEmpty();
             for (var mount : AnonymousVolumes.mounts(spec)) {
-                if (pinned && mount instanceof MountSpec.Volume volume && !volume.disposable()) {
+                if (pinned
+                        && mount instanceof MountSpec.Volume volume
+                        && Mounts.of(spec, mount).isOnNodeDisk()) {
                     VolumeNames.of(spec, volume)
                             .forEach(name -> uses.computeIfAbsent(name, _ -> new ArrayList<>())
                                     .add(new VolumeUse(spec, volume)));

@@ -7,6 +7,7 @@ import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
+import io.stackctl.mount.Mounts;
 import io.stackctl.schedule.Constraints;
 import io.stackctl.spec.DataDirectory;
 import io.stackctl.spec.Immutable;
@@ -51,17 +52,21 @@ public final class VolumeAffinity {
     private final ClusterState state;
     private final VolumeIndex index;
     private final ServiceSpec spec;
+    private final Slot slot;
     private final Predicate<Node> allowed;
     private final List<VolumeMount> mounts;
     private final List<LocalVolume> locatedVolumes;
     private final Claim claim;
+    private final ProjectCopies projectCopies;
 
     VolumeAffinity(ClusterState state, VolumeIndex index, ServiceSpec spec, Slot slot) {
         this.state = state;
         this.index = index;
         this.spec = spec;
+        this.slot = slot;
         this.allowed = Constraints.all(spec.placement().constraints());
         this.mounts = VolumeRecords.pinningMounts(state, index, spec, slot);
+        this.projectCopies = new ProjectCopies(state, index, spec, slot, mounts);
         this.locatedVolumes = mounts.stream()
                 .flatMap(mount -> state.volumes().get(mount.name()).stream())
                 .filter(volume -> !nodesWithData(volume).isEmpty())
@@ -72,6 +77,11 @@ public final class VolumeAffinity {
     Nodes nodes() {
         if (mounts.isEmpty()) {
             return new Nodes.Any();
+        }
+        Optional<NodeId> upload = projectCopies.nodeOfUpload();
+        if (upload.isPresent()) {
+            return new Nodes.Only(
+                    Immutable.sorted(List.of(upload.get())), mounts.getFirst().name());
         }
         var claimed = locatedVolumes.stream()
                 .filter(volume -> claimedNode(volume).isPresent())
@@ -84,7 +94,10 @@ public final class VolumeAffinity {
         for (var volume : locatedVolumes) {
             boolean available = claimedNode(volume)
                     .map(node::equals)
-                    .orElseGet(() -> volume.isOn(node) || getsOwnCopy(volume) || hasAnotherReplicaWith(volume));
+                    .orElseGet(() -> volume.isOn(node)
+                            || getsOwnCopy(volume)
+                            || projectCopies.spreads(volume)
+                            || hasAnotherReplicaWith(volume));
             if (!available) {
                 return new Nodes.Split(List.of(claimed.getFirst(), volume));
             }
@@ -223,14 +236,17 @@ public final class VolumeAffinity {
                 index.users().connected(mounts.stream().map(VolumeMount::name).toList());
         var common = commonNodes(volumes);
         for (var name : volumes) {
-            state.volumes().get(name).ifPresent(volume -> narrow(common, volume::isOn));
+            state.volumes()
+                    .get(name)
+                    .ifPresent(volume ->
+                            narrow(common, node -> volume.hasDataOn(node) && !projectCopies.mayLeave(volume, node)));
         }
         // If no node satisfies the constraints of all the services, each gets a separate volume. Then only this
         // service's writable uploads count.
         var others = index.users().pinnedSpecs(volumes).filter(_ -> !common.isEmpty());
         var copies = UploadCopies.tasks(state, index, Stream.concat(Stream.of(spec), others));
         var live = copies.stream()
-                .filter(task -> task.occupiesSlot() && task.alive())
+                .filter(task -> task.occupiesSlot() && task.alive() && !allSpread())
                 .flatMap(task -> task.node().stream())
                 .toList();
         if (!live.isEmpty()) {
@@ -241,7 +257,11 @@ public final class VolumeAffinity {
             return new Nodes.Only(
                     Immutable.sorted(List.of(node)), mounts.getFirst().name());
         }
-        copies.stream().findFirst().flatMap(Task::node).ifPresent(node -> narrow(common, node::equals));
+        copies.stream()
+                .filter(task -> !allSpread() || task.slot().equals(slot))
+                .findFirst()
+                .flatMap(Task::node)
+                .ifPresent(node -> narrow(common, node::equals));
         if (common.isEmpty()) {
             return nodesForSeparateCopy();
         }
@@ -250,7 +270,12 @@ public final class VolumeAffinity {
                 .flatMap(sharer -> ServiceGroup.of(state, index, sharer).stream())
                 .flatMap(group -> group.members().stream())
                 .forEach(member -> narrow(common, allowedFor(member.spec())));
+        projectCopies.narrow(common);
         return common.size() == state.nodes().size() ? new Nodes.Any() : new Nodes.Preferred(common);
+    }
+
+    private boolean allSpread() {
+        return mounts.stream().allMatch(mount -> mount.files() == VolumeMount.Files.SPREAD);
     }
 
     /** The nodes for a new copy that cannot serve every service. Prefers those on which it serves some of them. */
@@ -259,6 +284,7 @@ public final class VolumeAffinity {
         state.nodes().values().filter(allowed).forEach(node -> nodes.add(node.id()));
         int allowedNodes = nodes.size();
         sharers(mounts.stream().map(VolumeMount::name).toList()).forEach(sharer -> narrow(nodes, allowedFor(sharer)));
+        projectCopies.narrow(nodes);
         return nodes.size() == allowedNodes ? new Nodes.Any() : new Nodes.Preferred(nodes);
     }
 
@@ -315,7 +341,7 @@ public final class VolumeAffinity {
                         .filter(other -> isThisService(other.service()))
                         .findFirst()
                 : Optional.of(claim).filter(_ -> !VolumeMount.isOneOff(spec));
-        return ownClaim.flatMap(volume.claims()::get).filter(node -> !VolumeRecords.failsOver(state, volume, node));
+        return ownClaim.flatMap(volume.claims()::get).filter(node -> !mayLeave(volume, node));
     }
 
     /** How many other replicas of this service have their data on each node. */
@@ -370,11 +396,11 @@ public final class VolumeAffinity {
     }
 
     private boolean replicasShareData() {
-        return spec.container().mounts().stream()
+        return mounts.stream().anyMatch(mount -> mount.files() != VolumeMount.Files.OWN)
+                || spec.container().mounts().stream()
                         .anyMatch(mount -> mount instanceof MountSpec.Volume volume
-                                && volume.onNodeDisk()
                                 && volume.shared()
-                                && !volume.disposable())
+                                && Mounts.of(spec, mount).isOnNodeDisk())
                 || !DataDirectory.of(spec).isEmpty();
     }
 
@@ -396,8 +422,12 @@ public final class VolumeAffinity {
 
     private SortedSet<NodeId> nodesWithData(LocalVolume volume) {
         var nodes = volume.nodes();
-        nodes.removeIf(node -> VolumeRecords.failsOver(state, volume, node));
+        nodes.removeIf(node -> mayLeave(volume, node));
         return nodes;
+    }
+
+    private boolean mayLeave(LocalVolume volume, NodeId node) {
+        return VolumeRecords.failsOver(state, volume, node) || projectCopies.mayLeave(volume, node);
     }
 
     /** Reduces the set to the preferred nodes. Leaves it unchanged if it contains none. */

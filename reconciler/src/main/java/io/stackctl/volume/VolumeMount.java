@@ -5,6 +5,8 @@ import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.TaskId;
 import io.stackctl.cluster.TaskKey;
+import io.stackctl.mount.Mount;
+import io.stackctl.mount.Mounts;
 import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.DataDirectory;
 import io.stackctl.spec.Mode;
@@ -27,7 +29,17 @@ import java.util.stream.IntStream;
  * @param pinsToNode whether the task has to run where the data is: false for a disposable volume and for a global
  *     service
  */
-public record VolumeMount(String name, boolean readOnly, boolean pinsToNode) {
+public record VolumeMount(String name, boolean readOnly, boolean pinsToNode, Files files) {
+    /** Where the volume's first files come from. */
+    public enum Files {
+        /** From tasks or their image, so the volume is data from the start. */
+        OWN,
+        /** From the project, to one copy that all tasks share. */
+        SHARED,
+        /** From the project, to a copy on each node that runs a task. */
+        SPREAD
+    }
+
     /** Bounds the work of one template; a name needs a few steps. */
     private static final long TEMPLATE_BUDGET = 10_000;
 
@@ -52,12 +64,18 @@ public record VolumeMount(String name, boolean readOnly, boolean pinsToNode) {
     /** The volumes of the slot's tasks, each once and in the order of their names. */
     public static List<VolumeMount> of(ServiceSpec spec, Slot slot) {
         var mounts = new TreeMap<String, VolumeMount>();
-        for (var mount : AnonymousVolumes.mounts(spec)) {
-            if (mount instanceof MountSpec.Volume volume && volume.onNodeDisk()) {
-                boolean pins = !volume.disposable() && !spec.mode().onEachNode();
-                stableName(volume.name().orElseThrow(), spec, slot)
-                        .ifPresent(name ->
-                                mounts.merge(name, new VolumeMount(name, volume.readOnly(), pins), VolumeMount::merge));
+        List<MountSpec> declared = AnonymousVolumes.mounts(spec);
+        List<Mount> views = Mounts.of(spec);
+        for (int i = 0; i < declared.size(); i++) {
+            if (declared.get(i) instanceof MountSpec.Volume volume && volume.onNodeDisk()) {
+                Mount mount = views.get(i);
+                boolean pins = mount.isOnNodeDisk() && !spec.mode().onEachNode();
+                Files files = mount.place() != Mount.Place.PROJECT
+                        ? Files.OWN
+                        : volume.spreads() ? Files.SPREAD : Files.SHARED;
+                stableName(mount.source(), spec, slot)
+                        .ifPresent(name -> mounts.merge(
+                                name, new VolumeMount(name, mount.readOnly(), pins, files), VolumeMount::merge));
             }
         }
         for (var directory : DataDirectory.of(spec)) {
@@ -66,7 +84,8 @@ public record VolumeMount(String name, boolean readOnly, boolean pinsToNode) {
                     new VolumeMount(
                             directory.volume(),
                             directory.readOnly(),
-                            !spec.mode().onEachNode()));
+                            !spec.mode().onEachNode(),
+                            Files.OWN));
         }
         return List.copyOf(mounts.values());
     }
@@ -100,7 +119,11 @@ public record VolumeMount(String name, boolean readOnly, boolean pinsToNode) {
     }
 
     private static VolumeMount merge(VolumeMount first, VolumeMount second) {
-        return new VolumeMount(first.name, first.readOnly && second.readOnly, first.pinsToNode || second.pinsToNode);
+        return new VolumeMount(
+                first.name,
+                first.readOnly && second.readOnly,
+                first.pinsToNode || second.pinsToNode,
+                first.files == second.files ? first.files : Files.OWN);
     }
 
     private static boolean hasPlaceholders(ServiceSpec spec) {

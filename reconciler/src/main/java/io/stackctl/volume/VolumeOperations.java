@@ -56,7 +56,12 @@ public final class VolumeOperations {
         var queue = new ArrayDeque<>(List.of(name));
         while (!queue.isEmpty()) {
             var volume = state.volumes().get(queue.remove()).filter(known -> known.isOn(from));
-            if (volume.isEmpty() || found.put(volume.get().name(), volume.get()) != null) {
+            // A task gets an unwritten file from the project, on whichever node its data is.
+            boolean isRecreated = !found.isEmpty()
+                    && volume.filter(known -> known.unwritten().contains(from)).stream()
+                            .flatMap(known -> users.pinnedUsers(known.name()))
+                            .anyMatch(user -> user.mount().files() == VolumeMount.Files.SPREAD);
+            if (volume.isEmpty() || isRecreated || found.put(volume.get().name(), volume.get()) != null) {
                 continue;
             }
             var claims = volume.get().claimsOn(from);

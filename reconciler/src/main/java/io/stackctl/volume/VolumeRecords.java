@@ -1,6 +1,8 @@
 package io.stackctl.volume;
 
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Desired;
+import io.stackctl.cluster.Feature;
 import io.stackctl.cluster.Limits;
 import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.LocalVolume.Claim;
@@ -81,6 +83,13 @@ final class VolumeRecords {
         return claim -> claim.slot() <= replicas || filled.contains(new Slot.Replica(claim.slot()));
     }
 
+    static boolean isInUse(ClusterState state, VolumeIndex index, Claim claim) {
+        return index.service(claim.service())
+                .flatMap(service -> state.specs().get(service.spec()))
+                .filter(spec -> claimIsInUse(state, index, spec).test(claim))
+                .isPresent();
+    }
+
     /**
      * The volumes whose record changes when the slot's task is on the node. A job records that the node has a copy, but
      * no claim on it.
@@ -111,7 +120,15 @@ final class VolumeRecords {
             for (var other : before.nodes()) {
                 boolean vacated =
                         before.claims().get(claim).equals(Optional.of(other)) || failsOver(state, before, other);
-                if (vacated && !other.equals(node) && after.claimsOn(other).isEmpty()) {
+                if (other.equals(node)) {
+                    continue;
+                }
+                if (before.unwritten().contains(other)) {
+                    after = isAbandoned(state, index, after, other)
+                                    && (vacated || !before.claimsOn(other).isEmpty())
+                            ? after.without(other)
+                            : after;
+                } else if (vacated && after.claimsOn(other).isEmpty()) {
                     after = after.retiredOn(other);
                 }
             }
@@ -120,6 +137,37 @@ final class VolumeRecords {
             }
         }
         return changed;
+    }
+
+    /** Whether no replica claims the node's copy, and no job or removed replica can still write it. */
+    private static boolean isAbandoned(ClusterState state, VolumeIndex index, LocalVolume volume, NodeId node) {
+        return volume.claimsOn(node).stream().noneMatch(claim -> isInUse(state, index, claim))
+                && VolumeOperations.tasks(state, volume.name(), node::equals)
+                        .noneMatch(task -> VolumeMount.isOneOff(state.spec(task.spec()))
+                                || (task.desired() == Desired.REMOVE && task.hasRun()));
+    }
+
+    /** As {@link #afterPlacement}, for a task that has not started. A new copy of a project's files is unwritten until its node says otherwise. */
+    static List<LocalVolume> forNewTask(
+            ClusterState state, VolumeIndex index, ServiceSpec spec, Slot slot, NodeId node) {
+        List<LocalVolume> changed = afterPlacement(state, index, spec, slot, node);
+        boolean observed = Feature.OBSERVED_STORAGE.existsIn(state.settings().format())
+                && state.nodes()
+                        .get(node)
+                        .filter(found -> Feature.OBSERVED_STORAGE.existsIn(
+                                found.description().maxLogFormat()))
+                        .isPresent();
+        if (changed.isEmpty() || !observed) {
+            return changed;
+        }
+        List<String> created = VolumeMount.of(spec, slot).stream()
+                .filter(mount -> mount.files() != VolumeMount.Files.OWN
+                        && !volume(state, mount).copies().containsKey(node))
+                .map(VolumeMount::name)
+                .toList();
+        return changed.stream()
+                .map(volume -> created.contains(volume.name()) ? volume.withUnwritten(node, true) : volume)
+                .toList();
     }
 
     /**

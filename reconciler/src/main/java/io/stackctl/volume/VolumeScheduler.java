@@ -11,6 +11,8 @@ import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.Advice;
 import io.stackctl.cluster.reason.WaitReason;
+import io.stackctl.mount.Mount;
+import io.stackctl.mount.Mounts;
 import io.stackctl.schedule.NodeLoads;
 import io.stackctl.schedule.Scheduler;
 import io.stackctl.spec.AnonymousVolumeName;
@@ -144,7 +146,7 @@ public final class VolumeScheduler {
                             loads, key, id -> groupNodes.get().contains(id)));
             if (chosen.isPresent()) {
                 groups.recordPlacement(group.orElseThrow(), chosen.get());
-                return new Decision.Placed(chosen.get(), records(state, spec, slot, chosen.get()));
+                return new Decision.Placed(chosen.get(), placement(state, spec, slot, chosen.get()));
             }
             return new Decision.Waiting(
                     allowed instanceof VolumeAffinity.Nodes.Only
@@ -160,7 +162,7 @@ public final class VolumeScheduler {
                             && !(allowed instanceof VolumeAffinity.Nodes.Preferred(var nodes)
                                     && !nodes.contains(wanted)));
             if (suits && Scheduler.placeOne(loads, key, wanted::equals).isPresent()) {
-                return new Decision.Placed(wanted, records(state, spec, slot, wanted));
+                return new Decision.Placed(wanted, placement(state, spec, slot, wanted));
             }
             if (reason.isPresent()) {
                 return new Decision.Waiting(new WaitReason.Volume(reason.get()));
@@ -181,7 +183,7 @@ public final class VolumeScheduler {
                 Scheduler.placeOne(loads, key, id -> nodes.contains(id));
             case VolumeAffinity.Nodes.Split _ -> Optional.<NodeId>empty();
         };
-        return node.<Decision>map(id -> new Decision.Placed(id, records(state, spec, slot, id)))
+        return node.<Decision>map(id -> new Decision.Placed(id, placement(state, spec, slot, id)))
                 .orElseGet(() -> new Decision.Waiting(pendingReason(state, loads, key, slot, allowed)));
     }
 
@@ -232,6 +234,12 @@ public final class VolumeScheduler {
                 .toList();
     }
 
+    private List<Change> placement(ClusterState state, ServiceSpec spec, Slot slot, NodeId node) {
+        return VolumeRecords.forNewTask(state, index, spec, slot, node).stream()
+                .<Change>map(Change.PutVolume::new)
+                .toList();
+    }
+
     private static WaitReason pendingReason(
             ClusterState state, NodeLoads loads, SpecKey key, Slot slot, VolumeAffinity.Nodes allowed) {
         return switch (allowed) {
@@ -251,10 +259,18 @@ public final class VolumeScheduler {
         };
     }
 
-    /** The user may not know of an anonymous volume, which is often a cache. The label comes last, because it gives up data. */
+    /** An anonymous volume or a project's files may be only a cache. The label comes last, because it gives up data. */
     private static Advice withLabelRemedy(ServiceSpec spec, String volume, Advice advice) {
-        return advice.remedy().isPresent()
-                        && AnonymousVolumeName.parse(spec.name(), volume).isPresent()
+        if (advice.remedy().isEmpty()) {
+            return advice;
+        }
+        if (Mounts.of(spec).stream()
+                .anyMatch(mount ->
+                        mount.place() == Mount.Place.PROJECT && mount.source().equals(volume))) {
+            return advice.followedBy(
+                    "; otherwise add :ro to every bind of it, or " + VolumeRemedies.markDisposable(spec));
+        }
+        return AnonymousVolumeName.parse(spec.name(), volume).isPresent()
                 ? advice.followedBy("; for a cache, " + VolumeRemedies.markDisposable(spec))
                 : advice;
     }

@@ -18,7 +18,6 @@ import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.StackSpec;
 import io.stackctl.spec.archive.ArchiveConfigs;
-import io.stackctl.storage.WrittenStorage;
 import io.stackctl.volume.VolumeScheduler;
 import java.util.List;
 import java.util.Map;
@@ -102,7 +101,7 @@ class NewVolumePlacementTest {
     }
 
     @Test
-    void aFileOnEachNodeReplacesCopiesWithoutAHazardAndLetsTasksOverlap() {
+    void aFileThatSpreadsReplacesCopiesOnTheirNodesWithoutAHazard() {
         ServiceSpec web = service("web").withMode(new Mode.Replicated(2));
         deploys.deploy(withArchive(web, ArchiveConfigs.WRITABLE));
         deploys.settle();
@@ -112,7 +111,9 @@ class NewVolumePlacementTest {
                         .hazards())
                 .isEmpty();
         assertThat(ExclusiveResources.of(kept)).isEmpty();
-        assertThat(WrittenStorage.of(kept, new Slot.Replica(1))).isEmpty();
+        var volumes = new VolumeScheduler(deploys.state());
+        assertThat(volumes.onlyNode(deploys.state(), kept, new Slot.Replica(1))).contains(new NodeId("node-a"));
+        assertThat(volumes.onlyNode(deploys.state(), kept, new Slot.Replica(2))).contains(new NodeId("node-b"));
     }
 
     private void locate(String name, String node) {

@@ -7,7 +7,6 @@ import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.StoredReference;
 import io.stackctl.spec.project.SourceLabel;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -104,19 +103,6 @@ public final class ArchiveConfigs {
     /** Whether the volume replaces a bind-mounted directory of the project. */
     public static boolean isProjectVolume(MountSpec.Volume volume) {
         return volume.onNodeDisk() && SourceLabel.of(volume.labels()).isPresent();
-    }
-
-    /**
-     * Whether the mount is a project's writable file of which each node has its own copy, so that it neither ties its
-     * tasks to a node nor keeps them from overlapping.
-     */
-    public static boolean isFilePerNode(MountSpec mount) {
-        return mount instanceof MountSpec.Volume volume && marksFilePerNode(volume.labels());
-    }
-
-    public static boolean marksFilePerNode(Map<String, String> volumeLabels) {
-        return volumeLabels.containsKey(SourceLabel.FILE_LABEL)
-                && volumeLabels.containsKey(MountSpec.Volume.DISPOSABLE_LABEL);
     }
 
     public static List<MountSpec.Volume> projectVolumes(ContainerSpec container) {

@@ -89,11 +89,14 @@ public final class StandbyLeases {
         return links;
     }
 
-    /** The mounts that a standby can cover. */
+    /** The mounts that link the services of a standby. */
     static List<MountSpec.Volume> volumes(ServiceSpec spec) {
         var volumes = new ArrayList<MountSpec.Volume>();
         for (MountSpec mount : spec.container().mounts()) {
-            if (mount instanceof MountSpec.Volume volume && volume.onNodeDisk() && !volume.disposable()) {
+            if (mount instanceof MountSpec.Volume volume
+                    && volume.onNodeDisk()
+                    && !volume.disposable()
+                    && !volume.spreads()) {
                 volumes.add(volume);
             }
         }

@@ -8,6 +8,8 @@ import io.stackctl.wire.proto.VolumeClaimMessage;
 import io.stackctl.wire.proto.VolumeCopyMessage;
 import io.stackctl.wire.proto.VolumeCopyStateMessage;
 import io.stackctl.wire.proto.VolumeTransferMessage;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** Converts volume locations to and from messages. */
 public final class VolumeCodec {
@@ -16,8 +18,10 @@ public final class VolumeCodec {
     public static LocalVolumeMessage toMessage(LocalVolume volume) {
         var message = LocalVolumeMessage.newBuilder().setName(volume.name());
         volume.copies()
-                .forEach((node, copy) -> message.addCopies(
-                        VolumeCopyMessage.newBuilder().setNode(node.value()).setState(toMessage(copy))));
+                .forEach((node, copy) -> message.addCopies(VolumeCopyMessage.newBuilder()
+                        .setNode(node.value())
+                        .setState(toMessage(copy))
+                        .setUnwritten(volume.unwritten().contains(node))));
         volume.claims()
                 .forEach((claim, node) -> message.addClaims(VolumeClaimMessage.newBuilder()
                         .setService(claim.service())
@@ -61,7 +65,11 @@ public final class VolumeCodec {
                 Decoding.when(message.hasTransfer(), message.getTransfer(), VolumeCodec::read),
                 Decoding.when(message.hasOwner(), message.getOwner(), owner -> owner),
                 Decoding.each(message.getRestoresList(), BackupCodec::restore),
-                Decoding.when(message.hasStandby(), message.getStandby(), StandbyStateCodec::read));
+                Decoding.when(message.hasStandby(), message.getStandby(), StandbyStateCodec::read),
+                message.getCopiesList().stream()
+                        .filter(VolumeCopyMessage::getUnwritten)
+                        .map(copy -> new NodeId(copy.getNode()))
+                        .collect(Collectors.toCollection(TreeSet::new)));
     }
 
     private static LocalVolume.Copy read(VolumeCopyStateMessage state) throws DecodeException {

@@ -12,8 +12,8 @@ final class BindListing {
     private static final int MAX_LISTED = 3;
     private static final String CARRIED_OVER_WRITES_NOTE =
             "; the writes of current tasks are carried over on the volume's node, and lost on other nodes";
-    private static final String PER_NODE_NOTE =
-            "; each node has its own copy (`x-bind: sync` keeps all tasks with one copy)";
+    private static final String SPREAD_NOTE =
+            "; tasks on different nodes have separate copies (`x-bind: sync` keeps them with one)";
 
     private BindListing() {}
 
@@ -24,6 +24,7 @@ final class BindListing {
             Resolved bind,
             BindNames names,
             boolean replacesWritableCopies,
+            boolean spreads,
             Function<Outcome.Volume.Reason, String> wording) {
         String remedy = bind.source().origin() == BindSource.Origin.ABSOLUTE ? "" : " (`x-bind: sync` keeps writes)";
         var text = switch (bind.outcome()) {
@@ -40,8 +41,8 @@ final class BindListing {
                         + wording.apply(reason) + ")"
                         + files.map(tree -> tree.isEmptyFile() ? "; no content is sent" : "; " + upload(tree, ""))
                                 .orElse("")
-                        + (bind.perNode() ? PER_NODE_NOTE : "")
-                        + (replacesWritableCopies && !bind.perNode() ? CARRIED_OVER_WRITES_NOTE : "");
+                        + (spreads ? SPREAD_NOTE : "")
+                        + (replacesWritableCopies && !spreads ? CARRIED_OVER_WRITES_NOTE : "");
             case Outcome.NodeDirectory() -> "data directory on the node, created if missing; tasks stay with it";
             case Outcome.NodePath _ -> "path on the node";
         };

@@ -12,7 +12,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.function.Predicate;
 
 /**
  * Decides where the data of each bind mount source is stored. A path stays in the volume that already holds it; only a
@@ -25,9 +24,6 @@ final class BindResolver {
     private final BindClassifier classifier;
     private final Function<BindSource, List<ServiceSpec>> users;
 
-    /** Whether a mount of the path has another owner than a volume would, which has only one. */
-    private final Predicate<BindSource> hasSeveralOwners;
-
     private final IgnoredUploads ignoredUploads;
 
     /** The paths that already have a volume. */
@@ -37,12 +33,8 @@ final class BindResolver {
      * A bind mount source and how it is deployed.
      *
      * @param volumeRoot for a volume, the path that the volume replaces: the source, or a directory that contains it
-     * @param perNode whether the source is a single file of whose volume each node has its own copy
      */
-    record Resolved(BindSource source, Outcome outcome, BindSource volumeRoot, boolean perNode) {
-        Resolved(BindSource source, Outcome outcome, BindSource volumeRoot) {
-            this(source, outcome, volumeRoot, false);
-        }
+    record Resolved(BindSource source, Outcome outcome, BindSource volumeRoot) {
 
         Optional<String> subpath() {
             return Optional.of(volumeDirectory().relativize(source.path()).toString())
@@ -60,6 +52,17 @@ final class BindResolver {
                     && syncedFiles().filter(tree -> !tree.isDirectory()).isPresent();
         }
 
+        /** Whether each node may have a copy of the file. A mounted file stays as it is, because a change replaces its tasks. */
+        boolean spreads(BindNames names, DeployedBinds deployed) {
+            String volume = names.volume(source);
+            return isFileVolume()
+                    && !source.hasExplicitBindMode("sync")
+                    && !source.hasExplicitBindMode("data")
+                    && (deployed.isMounted(volume)
+                            ? deployed.spreads(volume)
+                            : syncedFiles().orElseThrow().bytes() > 0);
+        }
+
         boolean startsAsEmptyFile() {
             return syncedFiles().filter(BoundTree::isEmptyFile).isPresent();
         }
@@ -75,9 +78,8 @@ final class BindResolver {
             DeployedBinds deployed,
             WorkTree project,
             Function<BindSource, List<ServiceSpec>> users,
-            Predicate<BindSource> hasSeveralOwners,
             IgnoredUploads ignoredUploads) {
-        this.hasSeveralOwners = hasSeveralOwners;
+
         this.users = users;
         this.ignoredUploads = ignoredUploads;
         this.paths = paths;
@@ -103,9 +105,7 @@ final class BindResolver {
         var resolved = new TreeMap<Path, Resolved>();
         for (var source : all.values()) {
             try {
-                Resolved bind = resolve(source, bound.contains(source));
-                boolean perNode = bind.isFileVolume() && isPerNode(source);
-                resolved.put(source.path(), new Resolved(source, bind.outcome(), bind.volumeRoot(), perNode));
+                resolved.put(source.path(), resolve(source, bound.contains(source)));
             } catch (BindProblem problem) {
                 diagnostics.add(problem.at(source.span()));
             }
@@ -123,22 +123,13 @@ final class BindResolver {
 
     /**
      * Whether to mount the volume inside the bind mount of its parent directory, {@code outer}. If that directory is an
-     * upload, the volume is mounted only if a task already mounts it. A file on each node needs a bind of its own, because
-     * it would be empty on a new node.
+     * upload, the volume is mounted only if a task already mounts it. Version 2.0.0 left out a file that spreads, and adding it
+     * would replace the tasks.
      */
     private boolean shouldMountInside(BindSource outer, BindSource volume) {
-        return !deployed.isFilePerNode(names.volume(volume))
+        return !deployed.hasFormerLabel(names.volume(volume))
                 && (deployed.isMounted(names.volume(volume))
                         || !(deployed.isUploaded(names.config(outer)) || outer.hasExplicitBindMode("upload")));
-    }
-
-    /** A deployed file stays what it is, so that scaling neither replaces tasks nor separates them from their data. */
-    private boolean isPerNode(BindSource file) throws BindProblem {
-        return file.explicitBindMode().isEmpty()
-                && (hasVolume(file)
-                        ? deployed.isFilePerNode(names.volume(file))
-                        : SingleFiles.needsCopyPerNode(
-                                file, users.apply(file), deployed.hasWritableCopies(names.config(file))));
     }
 
     /**
@@ -171,10 +162,11 @@ final class BindResolver {
                 && deployed.isFileVolume(names.volume(source))
                         .orElseGet(() -> SingleFiles.looksLikeFile(source, bound))) {
             SingleFiles.Content content = SingleFiles.ofExistingVolume(source, bound);
-            // A node without a copy can get the file only from the project.
+            // An agent of 2.0.0 would empty such a file.
+            boolean needsContent = source.explicitBindMode().isEmpty() && deployed.hasFormerLabel(names.volume(source));
             return new Resolved(
                     source,
-                    classifier.fileVolume(source, isPerNode(source) ? SingleFiles.Content.LOCAL_FILE : content),
+                    classifier.fileVolume(source, needsContent ? SingleFiles.Content.LOCAL_FILE : content),
                     source);
         }
         var volume = volumeRoot.get();
@@ -198,12 +190,7 @@ final class BindResolver {
         if (SingleFiles.losesJournal(source, users.apply(source))) {
             throw BindProblem.databaseFile(source.name());
         }
-        boolean staysUpload = file.isPresent()
-                && isPerNode(source)
-                && (!deployed.allowsFilesPerNode() || hasSeveralOwners.test(source));
-        return file.isPresent() && !staysUpload
-                ? classifier.fileVolume(source, file.get())
-                : classifier.classify(source);
+        return file.isPresent() ? classifier.fileVolume(source, file.get()) : classifier.classify(source);
     }
 
     /**
@@ -264,7 +251,7 @@ final class BindResolver {
         }
         existingVolumes.values().stream()
                 .filter(file -> !resolved.containsKey(file.path())
-                        && deployed.isFilePerNode(names.volume(file))
+                        && deployed.hasFormerLabel(names.volume(file))
                         && deployed.isMounted(names.volume(file))
                         && bound.stream().anyMatch(outer -> outer.contains(file)))
                 .forEach(file -> warnings.add("what tasks wrote to " + file.name() + " stays in volume "

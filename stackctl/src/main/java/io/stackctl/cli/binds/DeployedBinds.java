@@ -26,14 +26,12 @@ import java.util.stream.Stream;
  * @param volumes the labels of each volume in the cluster, by name; a volume's labels are empty if its node is down
  * @param services the stack's current services
  * @param configs the stack's current configs
- * @param allowsFilesPerNode false if a manager would separate a task from its node's copy of a file
  */
 public record DeployedBinds(
         Map<String, Map<String, String>> volumes,
         List<ServiceSpec> services,
         List<ConfigSpec> configs,
-        Archives archives,
-        boolean allowsFilesPerNode) {
+        Archives archives) {
     /** Reads the content of a deployed archive from the cluster. */
     public interface Archives {
         Optional<Bytes> read(String config, ContentVersion version) throws ClusterException, InterruptedException;
@@ -42,12 +40,7 @@ public record DeployedBinds(
     public static final DeployedBinds NONE = new DeployedBinds(Map.of(), List.of());
 
     public DeployedBinds(Map<String, Map<String, String>> volumes, List<ServiceSpec> services) {
-        this(volumes, services, true);
-    }
-
-    public DeployedBinds(
-            Map<String, Map<String, String>> volumes, List<ServiceSpec> services, boolean allowsFilesPerNode) {
-        this(volumes, services, List.of(), (_, _) -> Optional.empty(), allowsFilesPerNode);
+        this(volumes, services, List.of(), (_, _) -> Optional.empty());
     }
 
     Optional<ConfigSpec> config(String name) {
@@ -172,9 +165,14 @@ public record DeployedBinds(
         return SourceLabel.of(labels).map(_ -> labels.containsKey(SourceLabel.FILE_LABEL));
     }
 
-    /** Whether the volume replaces a single file, of which each node has its own copy. */
-    boolean isFilePerNode(String volume) {
-        return ArchiveConfigs.marksFilePerNode(labelsOf(volume));
+    /** Whether a service mounts the volume as a single file, of which each node may have a copy. */
+    boolean spreads(String volume) {
+        return mounts().anyMatch(mount -> mount.name().equals(Optional.of(volume)) && mount.spreads());
+    }
+
+    /** Whether the volume has the label by which 2.0.0 said that a file spreads. */
+    boolean hasFormerLabel(String volume) {
+        return labelsOf(volume).containsKey(MountSpec.Volume.DISPOSABLE_LABEL);
     }
 
     /** Those of a current mount come first, because the engine never changes the labels of a volume. */

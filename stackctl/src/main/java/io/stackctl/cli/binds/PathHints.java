@@ -15,8 +15,7 @@ final class PathHints {
     private static final Pattern FILE =
             Pattern.compile("(?i)[^.].*\\.(conf|cnf|cfg|ini|ya?ml|json|toml|xml|properties|env|sql|sh|py|js|php|html"
                     + "|txt|pem|crt|key|template|sock|log|sqlite3?)|\\.env(\\..*)?|Caddyfile|Dockerfile");
-    private static final Pattern CONFIGURATION =
-            Pattern.compile("(?i).*\\.(conf|cnf|env|sql|sh|py|js|html|css|pem|crt|key|template)|\\.env\\..*|Caddyfile");
+
     private static final Pattern DATA = Pattern.compile(
             "(?i)(.*[-_.])?(data|pgdata|db|database|storage|uploads|logs?|backups?|downloads|media|cache|state|letsencrypt)");
     private static final Pattern DATA_TARGET =
@@ -38,11 +37,6 @@ final class PathHints {
 
     static boolean isNamedLikeFile(Path path) {
         return FILE.matcher(name(path)).matches();
-    }
-
-    /** Whether the name is that of configuration, code or a key, which programs do not write. */
-    static boolean isNamedLikeConfiguration(Path path) {
-        return CONFIGURATION.matcher(name(path)).matches();
     }
 
     static boolean isNamedLikeDatabase(Path path) {

@@ -102,8 +102,7 @@ public final class ProjectBinds {
 
     private Result resolve() {
 
-        var resolver =
-                new BindResolver(paths, names, deployed, project, this::users, this::hasSeveralOwners, ignoredUploads);
+        var resolver = new BindResolver(paths, names, deployed, project, this::users, ignoredUploads);
         var bound = paths.of(file, project.root());
         resolved.putAll(resolver.resolve(bound, diagnostics));
         var ownerBySyncedVolume = new TreeMap<Path, String>();
@@ -126,7 +125,14 @@ public final class ProjectBinds {
         var mountPoints = new TreeMap<Path, Map<String, Boolean>>();
         var binds = stack.services().stream()
                 .map(spec -> new ServiceBinds(
-                        spec, declaredMounts(spec), paths, resolved, names, deployed, ownerBySyncedVolume))
+                        spec,
+                        declaredMounts(spec),
+                        paths,
+                        resolved,
+                        names,
+                        deployed,
+                        ownerBySyncedVolume,
+                        this::hasSeveralOwners))
                 .toList();
         binds.forEach(ServiceBinds::recordSyncedFileOwners);
         var services =
@@ -272,12 +278,13 @@ public final class ProjectBinds {
             for (var mount : declared.mounts()) {
                 bindOf(mount).ifPresent(bind -> {
                     boolean writableCopies = deployed.hasWritableCopies(names.config(bind.source()));
-                    json.add(
-                            BindListing.line(service, mount, bind, names, writableCopies, Outcome.Volume.Reason::json));
+                    boolean spreads = bind.spreads(names, deployed);
+                    json.add(BindListing.line(
+                            service, mount, bind, names, writableCopies, spreads, Outcome.Volume.Reason::json));
                     if (BindListing.hasCaveat(mount, bind)
                             || !deployed.isUnchanged(rewritten, stack.name() + "_" + service, mount.target())) {
                         text.add(BindListing.line(
-                                service, mount, bind, names, writableCopies, Outcome.Volume.Reason::text));
+                                service, mount, bind, names, writableCopies, spreads, Outcome.Volume.Reason::text));
                     }
                 });
             }

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /** Replaces each bind mount of one service with the upload, volume or node path that was chosen for it. */
 final class ServiceBinds {
@@ -44,6 +45,9 @@ final class ServiceBinds {
      */
     private final Map<Path, String> ownerBySyncedVolume;
 
+    /** Whether the mounts of a path need more than the one owner that a volume has. */
+    private final Predicate<BindSource> hasSeveralOwners;
+
     /** {@code declaredMounts} are the service's mounts in the compose file. */
     ServiceBinds(
             ServiceSpec spec,
@@ -52,7 +56,9 @@ final class ServiceBinds {
             SortedMap<Path, Resolved> resolved,
             BindNames names,
             DeployedBinds deployed,
-            Map<Path, String> ownerBySyncedVolume) {
+            Map<Path, String> ownerBySyncedVolume,
+            Predicate<BindSource> hasSeveralOwners) {
+        this.hasSeveralOwners = hasSeveralOwners;
         this.ownerBySyncedVolume = ownerBySyncedVolume;
         this.spec = spec;
         this.declaredMounts = declaredMounts;
@@ -244,22 +250,21 @@ final class ServiceBinds {
         if (owner != null) {
             configs.add(reference(source, target, owner, ArchiveConfigs.SYNCED));
         }
-        if (owner == null && hasNumericOwner(mount)) {
+        if (hasNumericOwner(mount) && (owner == null || (bind.isFileVolume() && hasSeveralOwners.test(source)))) {
             serviceLabels.put(ProjectLabels.OfTarget.OWNER.key(target), owner(mount));
-        } else if (owner == null || owner.isEmpty()) {
+        }
+        if (owner == null ? !hasNumericOwner(mount) : owner.isEmpty()) {
             describeLocalSource(bind, target, mount);
         }
-        var volumeLabels = new TreeMap<>(Map.of(
-                Namespace.LABEL,
-                names.stack(),
-                ArchiveConfigs.SOURCE_LABEL,
-                source.name(),
-                MountSpec.Volume.SHARED_LABEL,
-                "true"));
+        var volumeLabels =
+                new TreeMap<>(Map.of(Namespace.LABEL, names.stack(), ArchiveConfigs.SOURCE_LABEL, source.name()));
         if (bind.isFileVolume()) {
             volumeLabels.put(SourceLabel.FILE_LABEL, "true");
         }
-        if (bind.perNode()) {
+        if (!bind.spreads(names, deployed)) {
+            volumeLabels.put(MountSpec.Volume.SHARED_LABEL, "true");
+        } else if (deployed.isMounted(names.volume(source)) && deployed.hasFormerLabel(names.volume(source))) {
+            volumeLabels.put(MountSpec.Volume.SHARED_LABEL, "true");
             volumeLabels.put(MountSpec.Volume.DISPOSABLE_LABEL, "true");
         }
         mounts.add(new MountSpec.Volume(

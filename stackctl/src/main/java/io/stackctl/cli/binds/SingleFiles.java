@@ -1,9 +1,7 @@
 package io.stackctl.cli.binds;
 
 import io.stackctl.cli.binds.BindSource.Origin;
-import io.stackctl.spec.Mode;
 import io.stackctl.spec.MountSpec;
-import io.stackctl.spec.Rollout;
 import io.stackctl.spec.ServiceSpec;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -12,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Decides whether a bound file gets a volume of its own, which keeps what tasks write to it, and whether that ties them to one node. */
+/** Decides whether a bound file gets a volume of its own, which keeps what tasks write to it. */
 final class SingleFiles {
     private SingleFiles() {}
 
@@ -40,29 +38,6 @@ final class SingleFiles {
             return source.path().toFile().length() == 0 ? Optional.of(Content.EMPTY) : Optional.empty();
         }
         return Optional.of(Content.LOCAL_FILE);
-    }
-
-    /**
-     * Whether each node gets its own copy of a file's new volume. One copy would put all of the file's tasks on one node and
-     * keep them from overlapping, which is too high a price for a file that they may never write.
-     *
-     * @param runsAsUpload whether tasks already have writable copies, on whichever nodes they run
-     */
-    static boolean needsCopyPerNode(BindSource source, List<ServiceSpec> users, boolean runsAsUpload) {
-        boolean hasOneTask =
-                users.size() == 1 && users.getFirst().mode() instanceof Mode.Replicated(int replicas) && replicas <= 1;
-        boolean startsFirst = users.stream().anyMatch(spec -> spec.update().order() == Rollout.Order.START_FIRST);
-        return !isState(source.path())
-                && (runsAsUpload || (!hasOneTask && !isForWriting(source)) || (startsFirst && isConfiguration(source)));
-    }
-
-    /** Whether the file is evidently there for tasks to write: it is empty, or is mounted where programs keep data. */
-    private static boolean isForWriting(BindSource source) {
-        return !isConfiguration(source)
-                && (source.path().toFile().length() == 0
-                        || writableTargets(source)
-                                .anyMatch(target -> PathHints.isDataTarget(
-                                        target.resolve("..").normalize())));
     }
 
     /**
@@ -154,10 +129,5 @@ final class SingleFiles {
 
     static boolean isState(Path path) {
         return PathHints.isStateFile(path) || PathHints.name(path).endsWith(".log");
-    }
-
-    private static boolean isConfiguration(BindSource source) {
-        return PathHints.isNamedLikeConfiguration(source.path())
-                || source.mounts().stream().allMatch(mount -> PathHints.isConfigurationTarget(Path.of(mount.target())));
     }
 }

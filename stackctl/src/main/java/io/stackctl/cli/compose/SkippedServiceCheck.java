@@ -71,7 +71,7 @@ public record SkippedServiceCheck(StackSpec files, List<ServiceSpec> deployed) {
         }
         for (FileReference file : other.container().configs()) {
             boolean shared = ArchiveConfigs.isSynced(file)
-                    && !hasFilePerNode(other, file.target())
+                    && !keepsItsVersion(other, file.target())
                     && service.container().configs().stream()
                             .anyMatch(own -> own.name().equals(file.name()));
             if (shared && hasChanged(file)) {
@@ -83,9 +83,9 @@ public record SkippedServiceCheck(StackSpec files, List<ServiceSpec> deployed) {
     }
 
     /** A running task keeps its version of such a file, and a new one gets its own. */
-    private static boolean hasFilePerNode(ServiceSpec spec, String target) {
-        return spec.container().mounts().stream()
-                .anyMatch(mount -> mount.target().equals(target) && ArchiveConfigs.isFilePerNode(mount));
+    private static boolean keepsItsVersion(ServiceSpec spec, String target) {
+        return ArchiveConfigs.projectVolumes(spec.container()).stream()
+                .anyMatch(mount -> mount.target().equals(target) && mount.spreads());
     }
 
     private boolean hasChanged(FileReference file) {

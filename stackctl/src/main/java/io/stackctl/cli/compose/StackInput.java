@@ -380,11 +380,10 @@ public final class StackInput {
             throws CommandException, ClusterException, InterruptedException {
         var client = connection.client();
         int format = lowestManagerFormat(client);
-        return new Target(format, fetchDeployedBinds(client, stack, file, Feature.FILES_PER_NODE.existsIn(format)));
+        return new Target(format, fetchDeployedBinds(client, stack, file));
     }
 
-    private static DeployedBinds fetchDeployedBinds(
-            ClusterClient client, String stack, ComposeFile file, boolean allowsFilesPerNode)
+    private static DeployedBinds fetchDeployedBinds(ClusterClient client, String stack, ComposeFile file)
             throws ClusterException, InterruptedException {
         var volumes = new TreeMap<String, Map<String, String>>();
         if (!ProjectBinds.hasBinds(file)) {
@@ -393,6 +392,7 @@ public final class StackInput {
         for (var volume : client.volumes().list(List.of(), false).volumes()) {
             var labels = new TreeMap<String, String>();
             volume.copies().forEach(copy -> labels.putAll(copy.labels()));
+
             if (volume.copies().stream().anyMatch(VolumeState.Copy::isCurrent)) {
                 // The engine keeps the label of a volume that has since been tied to a node.
                 labels.remove(MountSpec.Volume.DISPOSABLE_LABEL);
@@ -406,13 +406,12 @@ public final class StackInput {
                     current.services(),
                     current.configs(),
                     (name, version) ->
-                            DeployedConfigs.find(client, name, version.value()).map(StoredContent::content),
-                    allowsFilesPerNode);
+                            DeployedConfigs.find(client, name, version.value()).map(StoredContent::content));
         } catch (ClusterException failure) {
             if (failure.reason() != ClusterException.Reason.NOT_FOUND) {
                 throw failure;
             }
-            return new DeployedBinds(volumes, List.of(), allowsFilesPerNode);
+            return new DeployedBinds(volumes, List.of());
         }
     }
 

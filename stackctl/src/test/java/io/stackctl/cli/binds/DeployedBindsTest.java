@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stackctl.diagnostic.Code;
 import io.stackctl.diagnostic.Diagnostic;
 import io.stackctl.spec.FileReference;
+import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.archive.ArchiveConfigs;
 import io.stackctl.spec.archive.ArchiveEntry;
 import io.stackctl.spec.archive.ArchiveLimits;
 import io.stackctl.spec.archive.InvalidArchive;
 import io.stackctl.spec.archive.Manifest;
+import io.stackctl.spec.project.ProjectLabels;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,7 +36,7 @@ class DeployedBindsTest {
     private TestProject project;
     private final Map<String, Map<String, String>> volumes = new TreeMap<>();
     private List<ServiceSpec> services = List.of();
-    private boolean allowsFilesPerNode = true;
+
     private ProjectBinds.Result last;
 
     @BeforeEach
@@ -44,7 +46,7 @@ class DeployedBindsTest {
     }
 
     private ProjectBinds.Result resolve(String... mounts) {
-        return project.resolve(new DeployedBinds(volumes, services, allowsFilesPerNode), mounts);
+        return project.resolve(new DeployedBinds(volumes, services), mounts);
     }
 
     /** Returns the volume mounts as {@code SERVICE:TARGET=VOLUME[/SUBPATH]}. Repeating the deploy must change nothing. */
@@ -138,8 +140,7 @@ class DeployedBindsTest {
                 Map.of(),
                 stack.services(),
                 stack.configs(),
-                (name, _) -> Optional.ofNullable(first.archives().get(name)),
-                true);
+                (name, _) -> Optional.ofNullable(first.archives().get(name)));
         assertThat(first.largeUploads()).hasSize(1);
 
         Files.delete(model);
@@ -196,13 +197,13 @@ class DeployedBindsTest {
     }
 
     @Test
-    void aFileThatSeveralTasksMountHasACopyOnEachNodeUntilItIsSynced() throws IOException {
+    void aFileSpreadsUntilItIsSynced() throws IOException {
         project.write("settings", "x");
 
         assertThat(deploy("./settings:/a", "./settings:/b:ro"))
                 .containsExactly("s0:/a=dir.settings/settings", "s1:/b=dir.settings/settings");
         assertThat(perNode()).containsExactly(true, true);
-        assertThat(last.listing()).hasSize(2).allMatch(line -> line.contains("each node has its own copy"));
+        assertThat(last.listing()).hasSize(2).allMatch(line -> line.contains("different nodes have separate copies"));
 
         services = List.of();
         deploy("./settings:/a");
@@ -217,10 +218,17 @@ class DeployedBindsTest {
     }
 
     @Test
-    void aFileOnEachNodeIsNeverSentEmptyForLackOfALocalOne() throws IOException {
+    void aFileThatAnEarlierVersionSpreadKeepsItsMountAndIsNeverSentEmpty() throws IOException {
         var file = project.write("conf/settings", "x");
         project.write("conf/other", "x");
         deploy("./conf/settings:/a", "./conf/settings:/b");
+
+        services = services.stream().map(DeployedBindsTest::withFormerLabels).toList();
+        assertThat(resolve("./conf/settings:/a", "./conf/settings:/b")
+                        .stack()
+                        .orElseThrow()
+                        .services())
+                .isEqualTo(services);
 
         var outer = resolve("./conf:/conf:ro");
         assertThat(outer.stack().orElseThrow().services())
@@ -245,36 +253,57 @@ class DeployedBindsTest {
     }
 
     @Test
-    void usersWhoCouldNotShareOneFileKeepTheirUploads() throws IOException {
+    void usersWhoShareAFileAreEachNamedForTheNode() throws IOException {
         project.write("tls.key", "x");
         var mount = "{type: bind, source: ./tls.key, target: /key, x-owner: '%d', read_only: %b}";
 
         assertThat(deploy(mount.formatted(1000, false), mount.formatted(2000, false)))
-                .isEmpty();
+                .hasSize(2);
+        assertThat(admittedUsers()).containsExactly("1000", "2000");
         assertThat(deploy(mount.formatted(0, false), mount.formatted(2000, true)))
-                .isEmpty();
+                .hasSize(2);
+        assertThat(admittedUsers()).contains("2000");
         assertThat(deploy(mount.formatted(0, false), mount.formatted(2000, false)))
                 .hasSize(2);
+        assertThat(admittedUsers()).isEmpty();
     }
 
     @Test
-    void aFileStaysAnUploadUntilTheManagersCanKeepTasksWithTheirCopies() throws IOException {
-        project.write("settings", "x");
+    void aFileThatStartsEmptyHasOneCopy() throws IOException {
+        project.write("settings", "");
 
-        allowsFilesPerNode = false;
-        assertThat(deploy("./settings:/a", "./settings:/b")).isEmpty();
-        assertThat(deploy("./settings:/a")).as("one task of an upload").isEmpty();
+        deploy("./settings:/a, ./acme.json:/acme.json", "./settings:/b");
 
-        allowsFilesPerNode = true;
-        assertThat(deploy("./settings:/a")).hasSize(1);
-        assertThat(perNode()).containsExactly(true);
+        assertThat(perNode()).containsExactly(false, false, false);
     }
 
     private List<Boolean> perNode() {
         return services.stream()
-                .flatMap(service -> service.container().mounts().stream())
-                .map(ArchiveConfigs::isFilePerNode)
+                .flatMap(service -> ArchiveConfigs.projectVolumes(service.container()).stream())
+                .map(MountSpec.Volume::spreads)
                 .toList();
+    }
+
+    private List<String> admittedUsers() {
+        return services.stream()
+                .flatMap(service -> ProjectLabels.OfTarget.OWNER.of(service, "/key").stream())
+                .toList();
+    }
+
+    private static ServiceSpec withFormerLabels(ServiceSpec service) {
+        var mount = (MountSpec.Volume) service.container().mounts().getFirst();
+        var labels = new TreeMap<>(mount.labels());
+        labels.put(MountSpec.Volume.SHARED_LABEL, "true");
+        labels.put(MountSpec.Volume.DISPOSABLE_LABEL, "true");
+        return service.withContainer(service.container()
+                .withMounts(List.of(new MountSpec.Volume(
+                        mount.name(),
+                        mount.target(),
+                        mount.readOnly(),
+                        mount.noCopy(),
+                        mount.subpath(),
+                        labels,
+                        mount.driver()))));
     }
 
     @Test

@@ -75,6 +75,12 @@ record ProjectAccess(TaskRunnerContext context, TaskAssignment task) {
         return user.isPresent() && last.equals(onHost(ROOT)) ? onHost(user.get()) : last;
     }
 
+    /** The user that the compose file names for the mount, as an ID of the host; empty for root. */
+    Optional<Owner> declaredOwner(MountSpec mount) throws RuntimeFailure {
+        Optional<Owner> owner = owner(OfTarget.OWNER, mount.target()).filter(ids -> ids.uid() != 0);
+        return owner.isPresent() ? Optional.of(onHost(owner.get())) : Optional.empty();
+    }
+
     /** The data directories that need another owner or mode, and have no files yet. Call before the engine copies the image's files there. */
     List<MountSpec.Volume> emptyDataDirectories() throws RuntimeFailure {
         var empty = new ArrayList<MountSpec.Volume>();

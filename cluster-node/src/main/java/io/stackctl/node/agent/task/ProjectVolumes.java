@@ -3,6 +3,7 @@ package io.stackctl.node.agent.task;
 import io.stackctl.cluster.TaskKey;
 import io.stackctl.mount.Mount;
 import io.stackctl.mount.Mounts;
+import io.stackctl.node.agent.volume.AccessList;
 import io.stackctl.node.agent.volume.CopyImport;
 import io.stackctl.node.agent.volume.FileSync;
 import io.stackctl.node.agent.volume.MountContents;
@@ -16,9 +17,11 @@ import io.stackctl.node.docker.ContainerDefinition;
 import io.stackctl.node.docker.EngineVolumes;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.docker.RuntimeFailure.Kind;
+import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.archive.ArchiveConfigs;
+import io.stackctl.spec.archive.ArchiveEntry;
 import io.stackctl.spec.archive.InvalidArchive;
 import io.stackctl.spec.archive.Manifest;
 import io.stackctl.spec.project.SourceLabel;
@@ -104,6 +107,7 @@ final class ProjectVolumes {
                     warnings.addAll(sync(context, task, mount));
                 }
                 warnings.addAll(importCopies(context, task));
+                admitOwner(context, task);
                 mountSubpaths(context, task);
                 markRunning(task);
             }
@@ -114,6 +118,31 @@ final class ProjectVolumes {
     /** Compares a volume with the project's files, while no task puts others there. */
     synchronized MountContents compare(Path volume, Set<String> mountPoints) throws IOException {
         return ProjectFiles.compare(volume, mountPoints);
+    }
+
+    /** Also counts a file as written if the task's revision has no content for it, because no other node could get it. */
+    MountContents compare(TaskRunnerContext context, TaskAssignment task, String target, Path volume)
+            throws IOException {
+        MountContents contents = compare(volume, MountPoints.below(task, target));
+        Optional<AssignedFile> archive = volumes(task).stream()
+                .filter(mount -> mount.labels().containsKey(SourceLabel.FILE_LABEL)
+                        && AnonymousVolumes.normalizePath(mount.target()).equals(target))
+                .flatMap(mount -> archive(task, mount).stream())
+                .findFirst();
+        if (contents != MountContents.ORIGINAL || archive.isEmpty()) {
+            return contents;
+        }
+        try {
+            var content = context.contents().find(archive.get().content());
+            return content.isPresent()
+                            && Manifest.read(content.get().toArray()).entries().getLast()
+                                    instanceof ArchiveEntry.Regular file
+                            && file.size() == 0
+                    ? MountContents.WRITTEN
+                    : contents;
+        } catch (InvalidArchive _) {
+            return MountContents.WRITTEN;
+        }
     }
 
     /**
@@ -233,10 +262,7 @@ final class ProjectVolumes {
                         Kind.BROKEN, "config " + file.reference().name() + " is missing"));
         appliedArchives.put(name(mount), file.content());
         return change(context, mount, volume -> {
-            // The copies of a file on each node must all follow the project, because a new node would get the empty
-            // file.
             if (mount.labels().containsKey(SourceLabel.FILE_LABEL)
-                    && !ArchiveConfigs.isFilePerNode(mount)
                     && ProjectSync.wouldEmptyFile(volume, content.toArray())) {
                 return;
             }
@@ -308,6 +334,22 @@ final class ProjectVolumes {
             }
         }
         return warnings;
+    }
+
+    /** A file has one owner, but its services may run as several users. */
+    private static void admitOwner(TaskRunnerContext context, TaskAssignment task) throws RuntimeFailure {
+        for (MountSpec.Volume mount : volumes(task)) {
+            Optional<PinnedFile.Owner> user = mount.labels().containsKey(SourceLabel.FILE_LABEL)
+                    ? new ProjectAccess(context, task).declaredOwner(mount)
+                    : Optional.empty();
+            if (user.isPresent() && mount.subpath().isPresent()) {
+                var _ = change(context, mount, volume -> {
+                    try (var file = volume.mountSource(mount.subpath().orElseThrow())) {
+                        AccessList.admit(file, user.get().uid(), !mount.readOnly());
+                    }
+                });
+            }
+        }
     }
 
     private static void mountSubpaths(TaskRunnerContext context, TaskAssignment task) throws RuntimeFailure {

@@ -158,7 +158,7 @@ final class StorageWatch {
             VolumeDirectory files = VolumeDirectory.of(volume);
             Set<String> mountPoints = MountPoints.below(task, mount.target());
             WatchedMount.Comparison comparison =
-                    directory -> context.contents().volumes().compare(directory, mountPoints);
+                    directory -> context.contents().volumes().compare(context, task, mount.target(), directory);
             if (isAnonymous && !VolumeMount.isOneOff(task.spec())) {
                 VolumeOrigin origin = anonymous.recordImage(task, started, mount.target(), files);
                 comparison = directory -> contents(origin, directory);

@@ -142,12 +142,13 @@ public record RestoredState(ClusterState state, Node self, List<Node> removedNod
 
     /**
      * The disks have changed since the backup. A transfer may have completed, so its target must not be overwritten, and the
-     * recorded standby copy has been replaced.
+     * recorded standby copy has been replaced. Tasks may have written a project's files.
      */
     private static Change resetVolume(LocalVolume saved) {
         LocalVolume volume =
                 saved.with(Optional.empty()).withStandby(saved.standby().map(_ -> StandbyState.EMPTY));
         for (var copy : saved.copies().entrySet()) {
+            volume = volume.withUnwritten(copy.getKey(), false);
             if (copy.getValue() == LocalVolume.Copy.INCOMPLETE) {
                 volume = volume.with(copy.getKey(), LocalVolume.Copy.RETIRED);
             }

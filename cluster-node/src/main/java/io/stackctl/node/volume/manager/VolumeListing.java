@@ -165,13 +165,16 @@ public final class VolumeListing {
                 .build();
     }
 
-    /** A copy is redundant only while a node reports a current copy that has taken over its writes. */
+    /** A copy with more than the project's files is redundant only while a node reports a current copy that has taken over its writes. */
     private static boolean isRedundant(
             ClusterState state, VolumeNodes.QueryResults results, String name, NodeId node, EngineVolumeMessage found) {
+        LocalVolume volume = state.volumes().get(name).orElseGet(() -> LocalVolume.named(name));
+        if (volume.unwritten().contains(node)) {
+            return true;
+        }
         if (!found.getUnchanged()) {
             return false;
         }
-        LocalVolume volume = state.volumes().get(name).orElseGet(() -> LocalVolume.named(name));
         Optional<String> keptHandover = KeptVolumes.handover(Pairs.fromMessages(found.getLabelsList()));
         if (keptHandover.isPresent()) {
             return !volume.isOn(node)

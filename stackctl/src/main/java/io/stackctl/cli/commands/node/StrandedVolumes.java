@@ -103,8 +103,9 @@ final class StrandedVolumes {
     /** A current copy on another node does not count, because it holds the data of another replica. */
     private static boolean hasDataOn(VolumeState volume, Node node) {
         return volume.copies().stream()
-                .anyMatch(copy ->
-                        copy.isCurrent() && copy.nodeId().equals(node.id().value()));
+                .anyMatch(copy -> copy.isCurrent()
+                        && !copy.redundant()
+                        && copy.nodeId().equals(node.id().value()));
     }
 
     private String moveAdvice(List<VolumeState> volumes) {
