@@ -13,6 +13,7 @@ import io.stackctl.cluster.Status;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskKey;
 import io.stackctl.cluster.Unwritten;
+import io.stackctl.cluster.reason.ListeningPorts;
 import io.stackctl.problem.Problem;
 import io.stackctl.problem.ProblemKind;
 import io.stackctl.problem.Problems;
@@ -25,6 +26,7 @@ import io.stackctl.spec.FileReference;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.MountSpec;
+import io.stackctl.spec.PortSpec;
 import io.stackctl.spec.Rollout;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.StackSpec;
@@ -300,6 +302,7 @@ class ProjectCopiesTest {
                 Specs.service("demo_" + name).withMode(new Mode.Replicated(replicas)), mount(labels, false));
         var files = new FileReference("files", Optional.empty(), "/conf", "0", "0", ArchiveConfigs.SYNCED);
         return spec.withContainer(spec.container().withFiles(List.of(), List.of(files)))
+                .withPorts(name.equals("web") ? List.of(Specs.port(8080, 80, PortSpec.PublishMode.INGRESS)) : List.of())
                 .withUpdate(UNSET)
                 .withRollback(UNSET);
     }
@@ -377,7 +380,7 @@ class ProjectCopiesTest {
         } else if (phase == Phase.SHUTDOWN && writingAsTheyStop.contains(task.key())) {
             written.add(node);
         }
-        Status status = Status.of(phase, now, "reported");
+        Status status = Status.of(phase, now, "reported").withPorts(new ListeningPorts(List.of(80), List.of()));
         if (observes && (phase == Phase.RUNNING || task.hasRun())) {
             status = written.contains(node)
                     ? status.withWrittenStorage(Immutable.sorted(Map.of("/conf", "conf")))

@@ -145,6 +145,69 @@ class BoundDirectoriesTest {
         }
     }
 
+    @Test
+    void aWritableFileCostsNoDowntimeUntilOneOfItsOwnersWritesIt() throws IOException {
+        Files.setAttribute(write("web.conf", "one "), "unix:mode", 0600);
+        try (var engine = TestEngine.start();
+                var node = Installation.founded(root, engine.host())) {
+            succeed(node, site(TestImages.IDLE, 1));
+            assertThat(shell(node, "helper", "cat /etc/web.conf")).isEqualTo("one ");
+
+            write("web.conf", "two ");
+            succeed(node, site(TestImages.IDLE, 2));
+            assertThat(shell(node, "web", "cat /etc/web.conf /log/events; touch /tmp/same"))
+                    .isEqualTo("two start1 start2 stop1 ");
+
+            var failed = node.query(site(TestImages.IDLE_2, 2));
+            assertThat(failed.code()).as(failed.all()).isEqualTo(3);
+            shell(node, "web", "rm /tmp/same");
+
+            shell(node, "web", "printf 'web ' >> /etc/web.conf; : > /log/events");
+            shell(node, "helper", "printf 'helper ' >> /etc/web.conf");
+            succeed(node, site(TestImages.IDLE, 3));
+            assertThat(shell(node, "web", "cat /etc/web.conf /log/events")).isEqualTo("two web helper stop2 start3 ");
+            assertThat(shell(node, "helper", "cat /etc/web.conf; stat -c %a /etc/web.conf")
+                            .strip())
+                    .as("nobody else gains access")
+                    .isEqualTo("two web helper 660");
+        }
+    }
+
+    /** The second image crashes. */
+    private String[] site(String image, int release) throws IOException {
+        String compose = """
+                x-common: &common
+                  restart: always
+                  x-drain: 0s
+                  environment: {RELEASE: "%d"}
+                  deploy: {update_config: {monitor: %s}, rollback_config: {monitor: 1ms}}
+                services:
+                  web:
+                    <<: *common
+                    image: %s
+                    user: "1000"
+                    ports: ["18080:8080"]
+                    command:
+                      - sh
+                      - -c
+                      - |
+                        [ "$$VERSION" != 2 ] || exit 1
+                        printf "start$$RELEASE " >> /log/events
+                        trap 'printf "stop$$RELEASE " >> /log/events; exit' TERM
+                        httpd -f -p 8080 & wait
+                    volumes: [./web.conf:/etc/web.conf, {type: bind, source: ./log, target: /log, x-concurrent: true}]
+                  helper:
+                    <<: *common
+                    image: %s
+                    user: "2000"
+                    command: [sleep, "100000"]
+                    stop_signal: SIGKILL
+                    volumes: [./web.conf:/etc/web.conf]
+                """.formatted(release, image.equals(TestImages.IDLE) ? "1ms" : "30s", image, TestImages.BOX);
+        String file = write("compose.yml", compose).toString();
+        return new String[] {"deploy", "--project", "--resolve-image", "never", "--timeout", "2m", "-c", file, "wiki"};
+    }
+
     private void writesToSingleFilesSurvive(Installation node) throws IOException {
         var state = write("../files/state.json", "sent ");
         write("../files/copy", "uploaded ");

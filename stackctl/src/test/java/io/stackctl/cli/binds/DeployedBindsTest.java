@@ -439,18 +439,8 @@ class DeployedBindsTest {
     }
 
     @Test
-    void severalTasksShareAFileThatIsEmptyOrMountedAmongData() throws IOException {
-        project.write("results.csv", "");
-        project.write("users.json", "{}");
-        for (String mount : List.of("./results.csv:/app/results.csv", "./users.json:/app/data/users.json")) {
-            deploy(mount, mount);
-            assertThat(perNode()).containsExactly(false, false);
-        }
-    }
-
-    @Test
-    void configurationOfSeveralTasksHasACopyOnEachNode() throws IOException {
-        project.write("app.env", "");
+    void neitherItsNameNorItsTargetKeepsAFileFromSpreading() throws IOException {
+        project.write("app.env", "A=1");
         project.write("settings.json", "{}");
         for (String mount : List.of(
                 "./app.env:/data/app.env",

@@ -114,6 +114,8 @@ final class DrainedVolumes {
     private boolean isUsedOnNode(VolumeState volume) {
         return !volume.services().isEmpty()
                 && volume.copies().stream()
-                        .anyMatch(copy -> copy.isCurrent() && copy.nodeId().equals(node.value()));
+                        .anyMatch(copy -> copy.isCurrent()
+                                && !copy.redundant()
+                                && copy.nodeId().equals(node.value()));
     }
 }
