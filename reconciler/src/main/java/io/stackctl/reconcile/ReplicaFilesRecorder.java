@@ -1,6 +1,7 @@
 package io.stackctl.reconcile;
 
 import io.stackctl.cluster.Change;
+import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Feature;
 import io.stackctl.cluster.Limits;
 import io.stackctl.cluster.LocalVolume;
@@ -94,7 +95,7 @@ final class ReplicaFilesRecorder implements Stage {
                 .isPresent();
         return task.status().writtenStorage().entrySet().stream()
                 .filter(written -> SlotVolumeNames.isLeftBehind(written.getValue())
-                        || (overtaken
+                        || ((overtaken || isRemovedAfterMove(draft, spec, task, written.getValue()))
                                 && VolumeMount.of(spec, task.slot()).stream()
                                         .anyMatch(mount -> mount.pinsToNode()
                                                 && mount.name().equals(written.getValue()))))
@@ -102,6 +103,18 @@ final class ReplicaFilesRecorder implements Stage {
                 .filter(volume -> draft.state().nodes().contains(node)
                         && !volumeAt(draft, volume).copies().containsKey(node))
                 .toList();
+    }
+
+    /** A stop or a scale-down removes the successor too, so only the volume's record shows that the replica has data elsewhere. */
+    private static boolean isRemovedAfterMove(TickDraft draft, ServiceSpec spec, Task task, String volume) {
+        return task.desired() == Desired.REMOVE
+                && task.slot() instanceof Slot.Replica(int slot)
+                && draft.state()
+                        .volumes()
+                        .get(volume)
+                        .flatMap(known -> known.claims().get(new LocalVolume.Claim(spec.name(), slot)))
+                        .filter(node -> !task.node().equals(Optional.of(node)))
+                        .isPresent();
     }
 
     private static LocalVolume volumeAt(TickDraft draft, Location location) {

@@ -385,7 +385,12 @@ public final class Agent {
             boolean update = world.state
                     .tasks()
                     .get(key)
-                    .filter(task -> task.alive() && (task.phase().compareTo(phase) < 0 || entry.getValue().files.filter(files -> !files.isRecordedIn(task.status())).isPresent()))
+                    .filter(task -> task.alive()
+                            && (task.phase().compareTo(phase) < 0
+                                    || entry.getValue()
+                                            .files
+                                            .filter(files -> !files.isRecordedIn(task.status()))
+                                            .isPresent()))
                     .isPresent();
             if (update) {
                 report(key, phase);

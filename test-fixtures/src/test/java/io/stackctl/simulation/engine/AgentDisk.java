@@ -1,20 +1,20 @@
 package io.stackctl.simulation.engine;
 
-import java.time.Instant;
-import java.util.List;
-import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.NodeId;
-import io.stackctl.spec.AnonymousVolumes;
-import io.stackctl.spec.ServiceSpec;
-import java.util.ArrayList;
-import io.stackctl.spec.SlotVolumeNames;
-import java.util.Map;
-import java.util.Set;
-import java.util.Optional;
-import java.util.TreeMap;
+import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
 import io.stackctl.mount.Mount;
 import io.stackctl.mount.Mounts;
+import io.stackctl.spec.AnonymousVolumes;
+import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.SlotVolumeNames;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 
 /** The files on a simulated node, and the tasks' mounts of them. It imitates {@code AnonymousStorage}, and serves only {@linkplain Images#writes writing programs}. */
 public final class AgentDisk {
@@ -22,7 +22,8 @@ public final class AgentDisk {
     public record Write(Task writer, ServiceSpec spec, NodeId node, Instant at) {
         @Override
         public String toString() {
-            return "what %s (%s) wrote on %s at %s".formatted(writer.id().value(), spec.container().image(), node.value(), at);
+            return "what %s (%s) wrote on %s at %s"
+                    .formatted(writer.id().value(), spec.container().image(), node.value(), at);
         }
     }
 
@@ -106,7 +107,8 @@ public final class AgentDisk {
                 asides.remove(aside);
                 Directory left = ofSuccessor ? directories.put(aside.volume(), aside.directory()) : aside.directory();
                 if (left != null && left.hasData()) {
-                    return Optional.of(names(files.task, files.spec).leftBehind(files.task.id().value(), Images.DATA));
+                    return Optional.of(names(files.task, files.spec)
+                            .leftBehind(files.task.id().value(), Images.DATA));
                 }
             }
         }

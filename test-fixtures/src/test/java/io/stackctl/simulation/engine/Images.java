@@ -1,10 +1,10 @@
 package io.stackctl.simulation.engine;
 
-import java.util.Locale;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.reason.TaskError;
 import io.stackctl.spec.ServiceSpec;
 import java.time.Duration;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -148,7 +148,9 @@ public final class Images {
     /** Empty if the files of the program are not simulated. */
     static Optional<Writes> writes(String image) {
         return image.contains("-writes-")
-                ? Stream.of(Writes.values()).filter(moment -> image.contains(moment.marker())).findFirst()
+                ? Stream.of(Writes.values())
+                        .filter(moment -> image.contains(moment.marker()))
+                        .findFirst()
                 : Optional.empty();
     }
 

@@ -97,7 +97,13 @@ public final class Leader {
         receive(new Report(node, task, phase, activity(message), ListeningPorts.UNKNOWN, error, Optional.empty()));
     }
 
-    void report(NodeId node, TaskKey task, Phase phase, ListeningPorts ports, Optional<String> error, Optional<TaskFiles.Observation> storage) {
+    void report(
+            NodeId node,
+            TaskKey task,
+            Phase phase,
+            ListeningPorts ports,
+            Optional<String> error,
+            Optional<TaskFiles.Observation> storage) {
         var activity = activity(phase.name().toLowerCase(Locale.ROOT));
         receive(new Report(node, task, phase, activity, ports, error, storage));
     }

@@ -1,21 +1,21 @@
 package io.stackctl.simulation.engine;
 
-import java.time.Instant;
-import io.stackctl.cluster.copy.StatusCopy;
-import java.util.List;
-import io.stackctl.cluster.Unwritten;
-import io.stackctl.spec.ServiceSpec;
-import java.util.SortedMap;
-import java.util.Collections;
 import io.stackctl.cluster.Phase;
-import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
 import io.stackctl.cluster.Status;
 import io.stackctl.cluster.Task;
+import io.stackctl.cluster.Unwritten;
+import io.stackctl.cluster.copy.StatusCopy;
 import io.stackctl.mount.Mount;
 import io.stackctl.simulation.engine.AgentDisk.Write;
+import io.stackctl.spec.ServiceSpec;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** What one task writes to its mount, and what its agent reports of that. As with {@code StorageWatch}, only the last report is complete. */
 public final class TaskFiles {
@@ -29,7 +29,8 @@ public final class TaskFiles {
         Status addTo(Status status) {
             return StatusCopy.of(status)
                     .container(Optional.of("container"))
-                    .exitCode(Optional.of(status.phase() == Phase.FAILED ? 1 : 0).filter(_ -> exited))
+                    .exitCode(
+                            Optional.of(status.phase() == Phase.FAILED ? 1 : 0).filter(_ -> exited))
                     .anonymousVolumes(anonymous)
                     .writtenStorage(written)
                     .unwritten(unwritten)
@@ -79,7 +80,9 @@ public final class TaskFiles {
     boolean avoidsOverlap() {
         return !mount.concurrent()
                 && (isAnonymous()
-                        || (mount.place() == Mount.Place.PROJECT && mount.writesData() && spec.update().orderUnset()));
+                        || (mount.place() == Mount.Place.PROJECT
+                                && mount.writesData()
+                                && spec.update().orderUnset()));
     }
 
     /** Returns false if the task cannot start yet. */
@@ -102,11 +105,16 @@ public final class TaskFiles {
     }
 
     private void writeIf(Images.Writes moment) {
-        if (container.live() && !mount.readOnly() && Images.writes(Images.behavior(spec)).equals(Optional.of(moment))) {
+        if (container.live()
+                && !mount.readOnly()
+                && Images.writes(Images.behavior(spec)).equals(Optional.of(moment))) {
             var write = new Write(task, spec, agent.node(), world.now);
             directory.writes.add(write);
             world.invariants.forEach(invariant -> invariant.written(world, write));
-            agent.containers.values().forEach(other -> other.files.ifPresent(files -> world.after(world.between(100, 2_000), files::look)));
+            agent.containers
+                    .values()
+                    .forEach(other ->
+                            other.files.ifPresent(files -> world.after(world.between(100, 2_000), files::look)));
         }
     }
 

@@ -1,11 +1,11 @@
 package io.stackctl.simulation.invariant;
 
-import io.stackctl.simulation.engine.AgentDisk;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskKey;
+import io.stackctl.simulation.engine.AgentDisk;
 import io.stackctl.simulation.engine.World;
 import java.util.List;
 import java.util.Optional;

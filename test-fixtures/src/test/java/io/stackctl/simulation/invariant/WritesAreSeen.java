@@ -1,31 +1,31 @@
 package io.stackctl.simulation.invariant;
 
-import io.stackctl.spec.ConcurrentMounts;
-import io.stackctl.problem.ProblemKind;
-import java.util.TreeMap;
-import java.util.List;
-import io.stackctl.cluster.TaskKey;
-import java.util.Map;
-import io.stackctl.simulation.engine.TaskFiles;
-import java.time.Instant;
-import java.util.function.Predicate;
 import io.stackctl.cluster.NodeId;
-import java.util.TreeSet;
-import java.util.HashSet;
-import java.util.Set;
-import io.stackctl.simulation.engine.World;
-import java.util.stream.Stream;
-import io.stackctl.simulation.engine.Images;
-import io.stackctl.spec.ServiceSpec;
-import java.util.ArrayList;
-import java.util.Collections;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
+import io.stackctl.cluster.TaskKey;
+import io.stackctl.problem.ProblemKind;
 import io.stackctl.problem.Problems;
 import io.stackctl.simulation.engine.Agent;
 import io.stackctl.simulation.engine.AgentDisk.Write;
 import io.stackctl.simulation.engine.Container;
+import io.stackctl.simulation.engine.Images;
+import io.stackctl.simulation.engine.TaskFiles;
+import io.stackctl.simulation.engine.World;
+import io.stackctl.spec.ConcurrentMounts;
+import io.stackctl.spec.ServiceSpec;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * A replica finds what its earlier tasks have written, and an old image does not get what a newer one has written. This knows only
@@ -67,7 +67,9 @@ public final class WritesAreSeen implements Invariant {
     /** Gives up what was written on these nodes, and what their present tasks will write. */
     public void giveUp(World world, Predicate<NodeId> nodes) {
         wanted.removeIf(write -> nodes.test(write.node()));
-        world.tasks().stream().filter(task -> task.node().filter(nodes).isPresent()).forEach(task -> givenUp.add(task.key()));
+        world.tasks().stream()
+                .filter(task -> task.node().filter(nodes).isPresent())
+                .forEach(task -> givenUp.add(task.key()));
     }
 
     @Override
@@ -81,9 +83,14 @@ public final class WritesAreSeen implements Invariant {
             shared.add(write);
         }
         boolean overtaken = !writer.key().equals(lastStarted.get(writer.slot()));
-        boolean besideOldTask = running(world).anyMatch(other -> other.task.slot().equals(writer.slot())
-                && !other.task.key().equals(writer.key())
-                && world.state.tasks().get(other.task.key()).filter(Task::shouldRun).isPresent());
+        boolean besideOldTask = running(world)
+                .anyMatch(other -> other.task.slot().equals(writer.slot())
+                        && !other.task.key().equals(writer.key())
+                        && world.state
+                                .tasks()
+                                .get(other.task.key())
+                                .filter(Task::shouldRun)
+                                .isPresent());
         if (overtaken || besideOldTask) {
             excused.add(write);
         }
@@ -92,7 +99,8 @@ public final class WritesAreSeen implements Invariant {
     @Override
     public void afterStep(World world) {
         for (Write write : wanted) {
-            if (world.agents.get(write.node()).up() && world.now.isAfter(lastBlind(write).plus(REPORT_TIME))) {
+            if (agent(world, write.node()).up()
+                    && world.now.isAfter(lastBlind(write).plus(REPORT_TIME))) {
                 reportable.add(write);
             }
         }
@@ -116,7 +124,7 @@ public final class WritesAreSeen implements Invariant {
 
     @Override
     public void beforeStart(World world, NodeId node, TaskKey key) {
-        TaskFiles files = world.agents.get(node).containers.get(key).files.orElse(null);
+        TaskFiles files = Objects.requireNonNull(agent(world, node).containers.get(key)).files.orElse(null);
         if (files == null) {
             return;
         }
@@ -129,7 +137,9 @@ public final class WritesAreSeen implements Invariant {
             if (files.visible().contains(write)) {
                 world.coverage.count("write seen");
                 Violation.unless(
-                        version(files.spec) >= version(write.spec()) || shared.contains(write) || isConcurrent(files.spec),
+                        version(files.spec) >= version(write.spec())
+                                || shared.contains(write)
+                                || isConcurrent(files.spec),
                         "the old image %s starts on %s",
                         files.spec.container().image(),
                         write);
@@ -147,23 +157,40 @@ public final class WritesAreSeen implements Invariant {
     }
 
     private boolean wasLost(World world, Write write) {
-        return !world.agents.get(write.node()).up() || lastAbsent.getOrDefault(write.node(), Instant.MIN).plus(REPORT_TIME).isAfter(world.now);
+        return !agent(world, write.node()).up()
+                || lastAbsent
+                        .getOrDefault(write.node(), Instant.MIN)
+                        .plus(REPORT_TIME)
+                        .isAfter(world.now);
     }
 
     /** Whether the task starts first, and may. A project's file allows that until its write is known. */
     private static boolean startsBeside(World world, TaskFiles next, Write write) {
-        boolean allowed = !next.spec.update().orderUnset() || isConcurrent(next.spec) || !next.spec.container().configs().isEmpty();
-        return allowed && running(world).anyMatch(other -> other.task.key().equals(write.writer().key()));
+        boolean allowed = !next.spec.update().orderUnset()
+                || isConcurrent(next.spec)
+                || !next.spec.container().configs().isEmpty();
+        return allowed
+                && running(world)
+                        .anyMatch(
+                                other -> other.task.key().equals(write.writer().key()));
     }
 
     /** Call this when the cluster is at rest. A replica that runs without some of its data must be a problem, once that node has reported. */
     public void checkAtRest(World world) {
         for (Write write : wanted) {
             List<TaskFiles> current = running(world)
-                    .filter(files -> files.task.key().equals(lastStarted.get(write.writer().slot())) && !givenUp.contains(files.task.key()))
-                    .filter(files -> world.state.tasks().get(files.task.key()).filter(Task::shouldRun).isPresent())
+                    .filter(files -> files.task
+                                    .key()
+                                    .equals(lastStarted.get(write.writer().slot()))
+                            && !givenUp.contains(files.task.key()))
+                    .filter(files -> world.state
+                            .tasks()
+                            .get(files.task.key())
+                            .filter(Task::shouldRun)
+                            .isPresent())
                     .toList();
-            if (reportable.contains(write) && current.stream().anyMatch(files -> !files.visible().contains(write))) {
+            if (reportable.contains(write)
+                    && current.stream().anyMatch(files -> !files.visible().contains(write))) {
                 world.coverage.count("write left behind");
                 Violation.unless(excused.contains(write), "the replica runs without %s", write);
                 Violation.unless(isProblem(world, write), "no problem names %s", write);
@@ -175,6 +202,10 @@ public final class WritesAreSeen implements Invariant {
         return Problems.of(world.state, world.now).active().stream()
                 .anyMatch(problem -> problem.kind() == ProblemKind.DATA_LEFT_BEHIND
                         && problem.message().endsWith(" on " + write.node().value()));
+    }
+
+    private static Agent agent(World world, NodeId node) {
+        return Objects.requireNonNull(world.agents.get(node));
     }
 
     private static Stream<TaskFiles> running(World world) {

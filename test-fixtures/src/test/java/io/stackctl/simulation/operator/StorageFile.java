@@ -1,28 +1,28 @@
 package io.stackctl.simulation.operator;
 
-import java.nio.charset.StandardCharsets;
-import io.stackctl.spec.MountSpec;
 import com.google.protobuf.ByteString;
-import io.stackctl.spec.ConcurrentMounts;
-import java.util.List;
-import io.stackctl.convert.StackConverter;
-import io.stackctl.wire.proto.DeployRequest;
-import java.util.Map;
-import java.util.EnumSet;
-import io.stackctl.wire.proto.ResolveImageMessage;
-import io.stackctl.spec.StackSpec;
-import io.stackctl.wire.SpecCodec;
-import java.util.Set;
-import io.stackctl.wire.proto.NamedContentMessage;
-import io.stackctl.compose.model.ComposeFile;
-import io.stackctl.simulation.engine.Images;
-import java.util.ArrayList;
-import io.stackctl.compose.ComposeLoader;
+import io.stackctl.cli.binds.ProjectBinds;
 import io.stackctl.compose.ComposeDialect;
+import io.stackctl.compose.ComposeLoader;
 import io.stackctl.compose.Environment;
 import io.stackctl.compose.Files;
-import io.stackctl.cli.binds.ProjectBinds;
+import io.stackctl.compose.model.ComposeFile;
+import io.stackctl.convert.StackConverter;
+import io.stackctl.simulation.engine.Images;
+import io.stackctl.spec.ConcurrentMounts;
+import io.stackctl.spec.MountSpec;
+import io.stackctl.spec.StackSpec;
+import io.stackctl.wire.SpecCodec;
+import io.stackctl.wire.proto.DeployRequest;
+import io.stackctl.wire.proto.NamedContentMessage;
+import io.stackctl.wire.proto.ResolveImageMessage;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 
 /** The compose file that {@link StorageScenario} edits: one service with one mount. The real loader reads it. */
 final class StorageFile {
@@ -89,14 +89,21 @@ final class StorageFile {
                 return new Content.Found(text().getBytes(StandardCharsets.UTF_8));
             }
         };
-        ComposeFile file = ComposeLoader.load(List.of("compose.yml"), Environment.of(Map.of()), files, dialect).file().orElseThrow();
-        StackSpec stack = StackConverter.convert(STACK, file, files, dialect).stack().orElseThrow();
-        var request = DeployRequest.newBuilder().setResolveImage(ResolveImageMessage.RESOLVE_IMAGE_ALWAYS).setKeep(10);
+        ComposeFile file = ComposeLoader.load(List.of("compose.yml"), Environment.of(Map.of()), files, dialect)
+                .file()
+                .orElseThrow();
+        StackSpec stack =
+                StackConverter.convert(STACK, file, files, dialect).stack().orElseThrow();
+        var request = DeployRequest.newBuilder()
+                .setResolveImage(ResolveImageMessage.RESOLVE_IMAGE_ALWAYS)
+                .setKeep(10);
         if (kind.isOfProject()) {
             ProjectBinds.Result binds = ProjectBinds.resolve(file, stack, project);
             stack = binds.stack().orElseThrow();
-            binds.archives().forEach((name, archive) -> request.addConfigContents(
-                    NamedContentMessage.newBuilder().setName(name).setContent(ByteString.copyFrom(archive.toArray()))));
+            binds.archives()
+                    .forEach((name, archive) -> request.addConfigContents(NamedContentMessage.newBuilder()
+                            .setName(name)
+                            .setContent(ByteString.copyFrom(archive.toArray()))));
         }
         return request.setStack(SpecCodec.toMessage(stack));
     }
@@ -104,7 +111,11 @@ final class StorageFile {
     private String text() {
         boolean mounts = kind != Kind.IMAGE && !settings.contains(Setting.UNMOUNTED);
         String mount = "{%s, target: %s, read_only: %s, x-concurrent: %s}"
-                .formatted(kind.mount, Images.DATA, settings.contains(Setting.READ_ONLY), settings.contains(Setting.CONCURRENT));
+                .formatted(
+                        kind.mount,
+                        Images.DATA,
+                        settings.contains(Setting.READ_ONLY),
+                        settings.contains(Setting.CONCURRENT));
         var labels = new ArrayList<String>();
         if (settings.contains(Setting.DISPOSABLE)) {
             labels.add(MountSpec.Volume.DISPOSABLE_LABEL + "=true");

@@ -1,45 +1,48 @@
 package io.stackctl.simulation.operator;
 
-import java.util.stream.Collectors;
-import io.stackctl.simulation.invariant.Invariant;
-import io.stackctl.plan.HazardText;
-import io.stackctl.node.control.request.NodeRequests;
-import io.stackctl.spec.MountSpec;
-import io.stackctl.cluster.StackRevision;
-import io.stackctl.plan.Hazard;
-import java.util.List;
-import io.stackctl.node.control.request.StackRequests;
-import io.stackctl.wire.proto.DeployRequest;
-import java.util.Map;
-import java.util.Objects;
-import io.stackctl.node.control.loop.Request;
-import io.stackctl.spec.Mode;
-import io.stackctl.simulation.invariant.WritesAreSeen;
-import java.util.Locale;
-import io.stackctl.cluster.NodeId;
-import io.stackctl.node.control.api.RequestReader;
-import io.stackctl.node.control.request.OperateServices;
-import io.stackctl.cluster.Phase;
-import java.util.TreeSet;
-import io.stackctl.spec.ServiceSpec;
-import java.util.ArrayList;
-import io.stackctl.cluster.Progress;
-import java.util.Optional;
-import io.stackctl.cluster.Node;
-import io.stackctl.cluster.Service;
-import io.stackctl.cluster.Task;
 import io.stackctl.cluster.Change;
+import io.stackctl.cluster.Node;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.Progress;
+import io.stackctl.cluster.Revision;
+import io.stackctl.cluster.Service;
+import io.stackctl.cluster.StackRevision;
+import io.stackctl.cluster.Task;
+import io.stackctl.node.control.api.RequestReader;
+import io.stackctl.node.control.loop.Request;
+import io.stackctl.node.control.request.NodeRequests;
+import io.stackctl.node.control.request.OperateServices;
+import io.stackctl.node.control.request.StackRequests;
+import io.stackctl.plan.Hazard;
+import io.stackctl.plan.HazardText;
 import io.stackctl.plan.ServiceOperations.Operation;
 import io.stackctl.simulation.engine.Agent;
 import io.stackctl.simulation.engine.Container;
-import io.stackctl.simulation.engine.World;
 import io.stackctl.simulation.engine.Coverage;
 import io.stackctl.simulation.engine.Images;
+import io.stackctl.simulation.engine.World;
+import io.stackctl.simulation.invariant.Invariant;
 import io.stackctl.simulation.invariant.Violation;
+import io.stackctl.simulation.invariant.WritesAreSeen;
 import io.stackctl.simulation.operator.StorageFile.Kind;
 import io.stackctl.simulation.operator.StorageFile.Setting;
+import io.stackctl.spec.AnonymousVolumes;
+import io.stackctl.spec.Mode;
+import io.stackctl.spec.MountSpec;
+import io.stackctl.spec.ServiceSpec;
+import io.stackctl.wire.proto.DeployRequest;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * Runs a {@link StorageScript} through the real handlers, on three nodes whose programs write files. {@link WritesAreSeen} checks
@@ -80,7 +83,8 @@ public final class StorageScenario implements Invariant {
     /** Throws a {@link Violation} if a promise is broken. In the end, a working release on a healthy cluster must run. */
     public void run(List<String> script) {
         script.forEach(this::run);
-        List.of("return", "activate", "rest", "constrain none", "release good never", "start", "rest").forEach(this::run);
+        List.of("return", "activate", "rest", "constrain none", "release good never", "start", "rest")
+                .forEach(this::run);
         Violation.unless(running().size() == file.replicas, "the service does not recover: %s", tasks());
     }
 
@@ -88,7 +92,7 @@ public final class StorageScenario implements Invariant {
         String[] words = command.strip().split(" ", -1);
         boolean wasAtRest = atRest;
         atRest = false;
-        if (Boolean.getBoolean("simulation.trace")) {
+        if (Long.getLong("simulation.seed") != null) {
             System.out.println(world.now + " " + tasks() + "\n> " + command);
         }
         switch (words[0]) {
@@ -96,7 +100,10 @@ public final class StorageScenario implements Invariant {
             case "release" -> release(words[1], words[2]);
             case "fail" -> failRelease(words[1], wasAtRest);
             case "toggle" -> toggle(constant(Setting.class, words[1]));
-            case "renew" -> discarding |= deploy(file.request().setRenewAnonymousVolumes(true)).isPresent() && (file.kind == Kind.IMAGE || file.kind == Kind.ANONYMOUS);
+            case "renew" ->
+                discarding |=
+                        deploy(file.request().setRenewAnonymousVolumes(true)).isPresent()
+                                && (file.kind == Kind.IMAGE || file.kind == Kind.ANONYMOUS);
             case "scale" -> {
                 file.replicas = Integer.parseInt(words[1]);
                 deploy(file.request());
@@ -106,12 +113,17 @@ public final class StorageScenario implements Invariant {
                 deploy(file.request());
             }
             case "restart" -> service().ifPresent(this::restart);
-            case "stop", "start" -> submit(new OperateServices(handlers.id(), constant(Operation.class, words[0]), List.of(StorageFile.STACK)));
+            case "stop", "start" ->
+                submit(new OperateServices(
+                        handlers.id(), constant(Operation.class, words[0]), List.of(StorageFile.STACK)));
             case "rm" -> submit(new StackRequests.Remove(handlers.id(), List.of(StorageFile.STACK), false));
             case "drain" -> drain(node(words[1]), wasAtRest);
             case "activate" -> world.agents.keySet().forEach(node -> setAvailability(node, Node.Availability.ACTIVE));
             case "lose" -> lose(agent(node(words[1])));
-            case "return", "reboot" -> world.agents.values().stream().filter(agent -> !agent.up()).forEach(agent -> bringBack(agent, words[0].equals("reboot")));
+            case "return", "reboot" ->
+                world.agents.values().stream()
+                        .filter(agent -> !agent.up())
+                        .forEach(agent -> bringBack(agent, words[0].equals("reboot")));
             case "crash" -> world.agents.values().forEach(Agent::crashAll);
             case "leader" -> world.leader.change();
             case "wait" -> world.settle(Duration.ofMillis(Long.parseLong(words[1])));
@@ -141,15 +153,19 @@ public final class StorageScenario implements Invariant {
         List<MountSpec> mounts = spec.container().mounts();
         return spec.labels().containsKey(MountSpec.Volume.DISPOSABLE_LABEL)
                 || (file.kind != Kind.IMAGE && mounts.isEmpty())
-                || (file.kind == Kind.HOST && mounts.stream().allMatch(MountSpec::readOnly));
+                || (!mounts.isEmpty() && mounts.stream().allMatch(MountSpec::readOnly));
     }
 
     private static boolean allows(ServiceSpec spec, NodeId node) {
-        return spec.placement().constraints().stream().allMatch(constraint -> constraint.value().equals(node.value()));
+        return spec.placement().constraints().stream()
+                .allMatch(constraint -> constraint.value().equals(node.value()));
     }
 
     private boolean hasSettled() {
-        return world.state.stacks().values().flatMap(stack -> stack.current().stream())
+        return world.state
+                .stacks()
+                .values()
+                .flatMap(stack -> stack.current().stream())
                 .anyMatch(revision -> revision.result() == StackRevision.Result.SETTLED);
     }
 
@@ -163,14 +179,23 @@ public final class StorageScenario implements Invariant {
     /** Releases an image that cannot start. A healthy single replica must get its old image back, unless the new one has written. */
     private void failRelease(String writes, boolean wasAtRest) {
         List<ServiceSpec> before = running();
-        boolean healthy = wasAtRest && hasSettled() && before.size() == 1 && file.replicas == 1 && file.node.isEmpty() && usableNodes().size() == NODES;
+        boolean healthy = wasAtRest
+                && hasSettled()
+                && before.size() == 1
+                && file.replicas == 1
+                && file.node.isEmpty()
+                && usableNodes().size() == NODES;
         release("broken", writes);
         rest();
-        if (healthy && before.getFirst().container().image().startsWith("good")
+        if (healthy
+                && before.getFirst().container().image().startsWith("good")
                 && oracle.writes().stream().noneMatch(write -> WritesAreSeen.version(write.spec()) == file.version)) {
             world.coverage.count("rollback checked");
             Violation.unless(
-                    running().stream().map(WritesAreSeen::version).toList().equals(List.of(WritesAreSeen.version(before.getFirst()))),
+                    running().stream()
+                            .map(WritesAreSeen::version)
+                            .toList()
+                            .equals(List.of(WritesAreSeen.version(before.getFirst()))),
                     "a release that wrote nothing is not rolled back: %s",
                     tasks());
         }
@@ -184,15 +209,18 @@ public final class StorageScenario implements Invariant {
     }
 
     private Optional<List<Hazard>> deploy(DeployRequest.Builder request) {
-        boolean detaches = file.kind != Kind.IMAGE && file.settings.contains(Setting.UNMOUNTED)
+        boolean detaches = file.kind != Kind.IMAGE
+                && file.settings.contains(Setting.UNMOUNTED)
                 && !file.settings.contains(Setting.DISPOSABLE)
                 && service().isPresent()
                 && oracle.hasKnownData();
-        Optional<List<Hazard>> accepted = submit(RequestReader.read(request.setRequestId(handlers.id().value()).build(), world.state));
+        Optional<List<Hazard>> accepted = submit(
+                RequestReader.read(request.setRequestId(handlers.id().value()).build(), world.state));
         if (accepted.isPresent() && detaches) {
             world.coverage.count("detach checked");
             Violation.unless(
-                    accepted.get().stream().anyMatch(hazard -> hazard.kind() == Hazard.Kind.DETACH) || staysMounted(), "removing the mount of data is no hazard");
+                    accepted.get().stream().anyMatch(hazard -> hazard.kind() == Hazard.Kind.DETACH) || staysMounted(),
+                    "removing the mount of data is no hazard");
         }
         discarding |= accepted.isPresent() && file.settings.contains(Setting.UNMOUNTED);
         return accepted;
@@ -200,19 +228,27 @@ public final class StorageScenario implements Invariant {
 
     /** An anonymous volume with data stays mounted, as if the image declared it. */
     private boolean staysMounted() {
-        return world.leader.withPendingRequests().services().values()
-                .anyMatch(live -> !AnonymousVolumes.mounts(world.leader.withPendingRequests().spec(live)).isEmpty());
+        return world.leader
+                .withPendingRequests()
+                .services()
+                .values()
+                .anyMatch(live -> !AnonymousVolumes.mounts(
+                                world.leader.withPendingRequests().spec(live))
+                        .isEmpty());
     }
 
     /** Accepts every hazard, and returns them. Empty if the request is refused nevertheless. */
     private <T> Optional<List<Hazard>> submit(Request<T> request) {
-        List<Hazard> hazards = handlers.plan(request) instanceof Request.Planned.Refused<T>(var why) ? why.hazards() : List.of();
-        boolean accepted = handlers.queryOnce(hazards.isEmpty() ? request : NestedRequests.accepting(request, HazardText.tokens(hazards))).isPresent();
-        if (!accepted && Boolean.getBoolean("simulation.trace")) {
-            System.out.println("refused: " + handlers.refusal());
+        boolean accepted = handlers.queryOnce(request).isPresent();
+        List<Hazard> hazards = !accepted && handlers.plan(request) instanceof Request.Planned.Refused<T>(var why)
+                ? why.hazards()
+                : List.of();
+        if (!hazards.isEmpty()) {
+            accepted = handlers.queryOnce(NestedRequests.accepting(request, HazardText.tokens(hazards)))
+                    .isPresent();
         }
         world.coverage.count(accepted ? "accepted" : "refused");
-        return Optional.of(hazards).filter(_ -> accepted);
+        return accepted ? Optional.of(hazards) : Optional.empty();
     }
 
     private void restart(Service live) {
@@ -234,7 +270,14 @@ public final class StorageScenario implements Invariant {
 
     private void setAvailability(NodeId node, Node.Availability availability) {
         submit(new NodeRequests.Update(
-                handlers.id(), node.value(), Optional.of(availability), Optional.empty(), Map.of(), List.of(), false, new TreeSet<>()));
+                handlers.id(),
+                node.value(),
+                Optional.of(availability),
+                Optional.empty(),
+                Map.of(),
+                List.of(),
+                false,
+                new TreeSet<>()));
     }
 
     /** The node's programs keep running. */
@@ -268,38 +311,67 @@ public final class StorageScenario implements Invariant {
                 && world.now.isBefore(start.plus(isCrashLoop() ? QUIET_TIME : LONGEST_REST)));
         atRest = true;
         oracle.checkAtRest(world);
-        service().filter(live -> !live.stopped() && runsGoodImage()).map(world.state::spec).ifPresent(this::requireMovedIfFree);
-    }
-
-    /** Storage that is unwritten or given up holds no replica on a lost or drained node. */
-    private void requireMovedIfFree(ServiceSpec spec) {
-        List<NodeId> usable = usableNodes().stream().filter(node -> allows(spec, node)).toList();
-        boolean unwritten = oracle.writes().isEmpty();
-        if (!usable.isEmpty() && (unwritten || givesUpData(spec))) {
-            long moved = usable.stream().flatMap(node -> agent(node).containers.values().stream()).filter(Container::live).count();
-            if (usable.size() < NODES) {
-                world.coverage.count(unwritten ? "unwritten move checked" : "given-up move checked");
-            }
-            Violation.unless(spec.mode().equals(new Mode.Replicated((int) moved)), "storage without data holds a replica: %s", tasks());
+        if (isHeldWithoutData()) {
+            // A move waits until a task that follows a failure has proved itself.
+            world.settle(LONGEST_REST);
+            Violation.unless(!isHeldWithoutData(), "storage without data holds a replica: %s", tasks());
         }
     }
 
+    /** Storage that is unwritten or given up must hold no replica on a lost or drained node. */
+    private boolean isHeldWithoutData() {
+        ServiceSpec spec = service()
+                .filter(live -> !live.stopped() && runsGoodImage())
+                .map(world.state::spec)
+                .orElse(null);
+        boolean unwritten = oracle.writes().isEmpty();
+        if (spec == null || !(unwritten || givesUpData(spec))) {
+            return false;
+        }
+
+        List<NodeId> usable =
+                usableNodes().stream().filter(node -> allows(spec, node)).toList();
+        long moved = usable.stream()
+                .flatMap(node -> agent(node).containers.values().stream())
+                .filter(Container::live)
+                .count();
+        if (!usable.isEmpty() && usable.size() < NODES) {
+            world.coverage.count(unwritten ? "unwritten move checked" : "given-up move checked");
+        }
+        return !usable.isEmpty() && !spec.mode().equals(new Mode.Replicated((int) moved));
+    }
+
     private boolean isCrashLoop() {
-        return service().filter(live -> !Images.good(Images.behavior(world.state.spec(live))) && !(live.progress() instanceof Progress.Rolling)).isPresent();
+        return service()
+                .filter(live -> !Images.good(Images.behavior(world.state.spec(live)))
+                        && !(live.progress() instanceof Progress.Rolling))
+                .isPresent();
     }
 
     private boolean runsGoodImage() {
-        return service().filter(live -> Images.good(Images.behavior(world.state.spec(live))) && !(live.progress() instanceof Progress.Paused)).isPresent();
+        return service()
+                .filter(live -> Images.good(Images.behavior(world.state.spec(live)))
+                        && !(live.progress() instanceof Progress.Paused))
+                .isPresent();
     }
 
     private List<NodeId> usableNodes() {
-        return world.state.nodes().values().filter(node -> node.availability() == Node.Availability.ACTIVE && agent(node.id()).up()).map(Node::id).toList();
+        return world.state
+                .nodes()
+                .values()
+                .filter(node -> node.availability() == Node.Availability.ACTIVE
+                        && agent(node.id()).up())
+                .map(Node::id)
+                .toList();
     }
 
     /** The spec of each task whose program runs. */
     private List<ServiceSpec> running() {
         return world.tasks().stream()
-                .filter(task -> task.node().map(node -> agent(node).containers.get(task.key())).filter(container -> container.phase == Phase.RUNNING).isPresent())
+                .filter(task -> task.node()
+                        .map(node -> agent(node).containers.get(task.key()))
+                        .filter(container -> container.phase == Phase.RUNNING)
+                        .isPresent())
                 .map(task -> world.state.spec(task.spec()))
                 .toList();
     }
@@ -307,7 +379,10 @@ public final class StorageScenario implements Invariant {
     /** {@code own} is the node of the newest task that has one. */
     private NodeId node(String name) {
         return name.equals("own")
-                ? world.tasks().reversed().stream().flatMap(task -> task.node().stream()).findFirst().orElse(world.agents.firstKey())
+                ? world.tasks().reversed().stream()
+                        .flatMap(task -> task.node().stream())
+                        .findFirst()
+                        .orElse(world.agents.firstKey())
                 : new NodeId(name);
     }
 
@@ -320,14 +395,21 @@ public final class StorageScenario implements Invariant {
     }
 
     private String tasks() {
-        return service().map(live -> live.progress().getClass().getSimpleName()).orElse("") + world.tasks().stream()
-                .map(this::describe)
-                .collect(Collectors.joining());
+        return service().map(live -> live.progress().getClass().getSimpleName()).orElse("")
+                + world.tasks().stream().map(this::describe).collect(Collectors.joining());
     }
 
     private String describe(Task task) {
-        return "\n        %s of %s, %s on %s: %s/%s %s %s %s".formatted(
-                task.id().value(), task.slot().suffix(), world.state.spec(task.spec()).container().image(), task.node().map(NodeId::value).orElse("no node"),
-                task.desired(), task.phase(), task.status().writtenStorage().values(), task.status().unwritten().values(), task.waiting().orElse(""));
+        return "\n        %s of %s, %s on %s: %s/%s %s %s %s"
+                .formatted(
+                        task.id().value(),
+                        task.slot().suffix(),
+                        world.state.spec(task.spec()).container().image(),
+                        task.node().map(NodeId::value).orElse("no node"),
+                        task.desired(),
+                        task.phase(),
+                        task.status().writtenStorage().values(),
+                        task.status().unwritten().values(),
+                        task.waiting().orElse(""));
     }
 }

@@ -1,12 +1,12 @@
 package io.stackctl.simulation.operator;
 
-import java.util.List;
-import java.util.SplittableRandom;
-import java.util.Locale;
 import io.stackctl.simulation.engine.Images;
-import java.util.ArrayList;
 import io.stackctl.simulation.operator.StorageFile.Kind;
 import io.stackctl.simulation.operator.StorageFile.Setting;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.SplittableRandom;
 
 /** Generates the commands of a {@link StorageScenario}. */
 public final class StorageScript {
@@ -18,7 +18,7 @@ public final class StorageScript {
 
     private StorageScript(long seed) {
         random = new SplittableRandom(seed);
-        kind = Kind.values()[Math.floorMod(seed, Integer.getInteger("kinds", Kind.values().length))];
+        kind = List.of(Kind.values()).get(Math.floorMod(seed, Kind.values().length));
         writesSeldom = random.nextBoolean();
     }
 
@@ -30,7 +30,8 @@ public final class StorageScript {
         var commands = new ArrayList<>(List.of("mount " + word(kind), "release good " + writes(), "rest"));
         for (int left = 2 + random.nextInt(9); left > 0; left--) {
             commands.add(command());
-            commands.add(random.nextBoolean() ? "rest" : "wait " + random.nextInt(random.nextBoolean() ? 4_000 : 20_000));
+            commands.add(
+                    random.nextBoolean() ? "rest" : "wait " + random.nextInt(random.nextBoolean() ? 4_000 : 20_000));
         }
         return commands;
     }
@@ -55,7 +56,7 @@ public final class StorageScript {
     }
 
     private Setting setting() {
-        Setting setting = Setting.values()[random.nextInt(Setting.values().length)];
+        Setting setting = List.of(Setting.values()).get(random.nextInt(Setting.values().length));
         boolean applies = switch (setting) {
             case READ_ONLY -> kind != Kind.IMAGE && kind != Kind.ANONYMOUS;
             case UNMOUNTED -> kind != Kind.IMAGE;
@@ -70,7 +71,8 @@ public final class StorageScript {
 
     private String writes() {
         Images.Writes[] moments = Images.Writes.values();
-        return word(writesSeldom && random.nextBoolean() ? Images.Writes.NEVER : moments[random.nextInt(moments.length)]);
+        return word(
+                writesSeldom && random.nextBoolean() ? Images.Writes.NEVER : moments[random.nextInt(moments.length)]);
     }
 
     private String oneOf(String... words) {

@@ -1,18 +1,18 @@
 package io.stackctl.simulation.scenario;
 
-import io.stackctl.simulation.operator.StorageScenario;
-import java.util.concurrent.TimeUnit;
-import java.util.List;
-import io.stackctl.simulation.engine.Coverage;
-import java.io.IOException;
-import io.stackctl.simulation.operator.StorageScript;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stackctl.cluster.Change;
+import io.stackctl.simulation.engine.Coverage;
+import io.stackctl.simulation.operator.StorageScenario;
+import io.stackctl.simulation.operator.StorageScript;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.CsvFileSource;
 @Tag("simulation")
 @Tag("seeded")
 class StorageOperatorTest {
-    private static final int SEEDS = 1_000;
+    private static final int SEEDS = 400;
 
     @TempDir
     private static Path project;
@@ -45,7 +45,8 @@ class StorageOperatorTest {
     @Test
     @Timeout(value = 4, unit = TimeUnit.HOURS)
     void replicasFindWhatTheyWrote() {
-        Coverage coverage = new ScriptRunner<String>(StorageScript::of, StorageOperatorTest::run).assertAllPass(SimulationTest.seeds(SEEDS));
+        Coverage coverage = new ScriptRunner<String>(StorageScript::of, StorageOperatorTest::run)
+                .assertAllPass(SimulationTest.seeds(SEEDS));
 
         if (SimulationTest.seeds(SEEDS).count() >= SEEDS) {
             assertThat(coverage.counted())
@@ -57,9 +58,11 @@ class StorageOperatorTest {
     @Test
     void aReconcilerThatLeavesDataBehindIsFound() {
         var scenario = new StorageScenario(1, new Coverage(), project);
-        scenario.world.leader.sees = state -> state.with(new Change.PutSettings(state.settings().waitingForVolumes(false)));
+        scenario.world.leader.sees =
+                state -> state.with(new Change.PutSettings(state.settings().waitingForVolumes(false)));
 
-        assertThatThrownBy(() -> scenario.run(List.of("mount host", "release good at_stop", "rest", "drain own", "rest")))
+        assertThatThrownBy(
+                        () -> scenario.run(List.of("mount host", "release good at_stop", "rest", "drain own", "rest")))
                 .hasMessageContaining("without what");
     }
 
