@@ -1,5 +1,6 @@
 package io.stackctl.simulation.invariant;
 
+import java.util.Objects;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;

@@ -150,7 +150,7 @@ public final class StorageScenario implements Invariant {
     }
 
     private boolean givesUpData(ServiceSpec spec) {
-        List<MountSpec> mounts = spec.container().mounts();
+        List<MountSpec> mounts = AnonymousVolumes.mounts(spec);
         return spec.labels().containsKey(MountSpec.Volume.DISPOSABLE_LABEL)
                 || (file.kind != Kind.IMAGE && mounts.isEmpty())
                 || (!mounts.isEmpty() && mounts.stream().allMatch(MountSpec::readOnly));
@@ -312,8 +312,8 @@ public final class StorageScenario implements Invariant {
         atRest = true;
         oracle.checkAtRest(world);
         if (isHeldWithoutData()) {
-            // A move waits until a task that follows a failure has proved itself.
-            world.settle(LONGEST_REST);
+            // A recent failure delays a move, whatever the storage.
+            world.settle(Defaults.PROGRESS_DEADLINE.plus(LONGEST_REST));
             Violation.unless(!isHeldWithoutData(), "storage without data holds a replica: %s", tasks());
         }
     }
