@@ -63,7 +63,9 @@ class PreviousReleaseTest {
             Await.until(
                     "the rule is added",
                     LIMIT,
-                    () -> first.query((rule + " loose").split(" ", -1)).code() == 0);
+                    () -> first.query((rule + " loose --accept expose:trust/loose").split(" ", -1))
+                                    .code()
+                            == 0);
             var job = new HashMap<>(issuer.githubRunner(Map.of()));
             job.putAll(Map.of(
                     "STACKCTL_CONFIG",
