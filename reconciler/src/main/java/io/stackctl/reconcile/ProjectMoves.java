@@ -93,10 +93,9 @@ final class ProjectMoves implements Stage {
             return;
         }
         draft.keepAwake(service);
-        if (sharersElsewhere(draft, old)
-                .anyMatch(other -> other.occupiesSlot()
-                        && other.phase().compareTo(Phase.READY) >= 0
-                        && !mustLeave(draft, draft.state(), other))) {
+        // Another attempt of an outdated spec could get the same node, so such a task waits for its update instead.
+        boolean awaitsUpdate = old.desired() == Desired.READY && OutdatedTasks.isOutdated(draft, service, old);
+        if (!awaitsUpdate && sharersAhead(draft, old).findAny().isPresent()) {
             Task next = slotTasks.newest();
             Replacement.suspend(draft, service, slotTasks, old::equals);
             if (!next.equals(old)
@@ -107,7 +106,15 @@ final class ProjectMoves implements Stage {
         }
     }
 
-    /** Why the task must not start yet: another slot's task can still write the copy that they are leaving. */
+    /** The tasks of other slots that are ready on the new node of the task's shared files. */
+    private static Stream<Task> sharersAhead(TickDraft draft, Task task) {
+        return sharersElsewhere(draft, task)
+                .filter(other -> other.occupiesSlot()
+                        && other.phase().compareTo(Phase.READY) >= 0
+                        && !mustLeave(draft, draft.state(), other));
+    }
+
+    /** Why the task must not start yet: it or another slot's task could still write the copy that they are leaving. */
     static Optional<WaitReason> waitReason(TickDraft draft, Task task) {
         if (!hasProjectFiles(draft.spec(task))) {
             return Optional.empty();
@@ -120,6 +127,9 @@ final class ProjectMoves implements Stage {
                 .filter(other ->
                         task.node().isEmpty() || !other.occupiesSlot() || mustLeave(draft, draft.state(), other))
                 .findFirst()
+                .or(() -> task.node().isPresent() && isLeaving(draft, task)
+                        ? sharersAhead(draft, task).findFirst()
+                        : Optional.empty())
                 .map(other -> new WaitReason.Storage(
                         "volume "
                                 + shared(draft, task).findFirst().orElseThrow().name(),

@@ -1,6 +1,5 @@
 package io.stackctl.simulation.invariant;
 
-import java.util.Objects;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
@@ -22,6 +21,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -125,7 +125,9 @@ public final class WritesAreSeen implements Invariant {
 
     @Override
     public void beforeStart(World world, NodeId node, TaskKey key) {
-        TaskFiles files = Objects.requireNonNull(agent(world, node).containers.get(key)).files.orElse(null);
+        TaskFiles files = Objects.requireNonNull(agent(world, node).containers.get(key))
+                .files
+                .orElse(null);
         if (files == null) {
             return;
         }

@@ -28,6 +28,7 @@ import io.stackctl.simulation.invariant.WritesAreSeen;
 import io.stackctl.simulation.operator.StorageFile.Kind;
 import io.stackctl.simulation.operator.StorageFile.Setting;
 import io.stackctl.spec.AnonymousVolumes;
+import io.stackctl.spec.Defaults;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.ServiceSpec;
