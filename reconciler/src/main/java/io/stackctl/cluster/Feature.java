@@ -2,6 +2,9 @@ package io.stackctl.cluster;
 
 /** The features that need a newer manager, agent or client, each with the log format that added it. A feature is deleted, with its checks, once {@link #MINIMUM_FORMAT} has it. */
 public enum Feature {
+    /** A project's task starts its predecessor's container again. */
+    KEPT_CONTAINERS(15),
+
     /** Nodes report which mounts their tasks have not written, and the cluster remembers where replicas have files. */
     OBSERVED_STORAGE(15),
 

@@ -29,6 +29,7 @@ import java.util.TreeMap;
  *     until the next deploy
  * @param due the next scheduled run; empty without a schedule
  * @param stopCause has no meaning unless the service is stopped
+ * @param recreatedIn the latest version that was deployed to replace the containers of all earlier versions
  */
 public record Service(
         ServiceId id,
@@ -47,7 +48,8 @@ public record Service(
         Optional<Integer> canary,
         boolean preDeploy,
         Optional<Due> due,
-        StopCause stopCause) {
+        StopCause stopCause,
+        Optional<SpecVersion> recreatedIn) {
     public Service {
         ports = List.copyOf(ports);
         addresses = Immutable.sorted((Map<NetworkId, Ipv4Address>) addresses);
@@ -87,7 +89,8 @@ public record Service(
                 Optional.empty(),
                 false,
                 Optional.empty(),
-                StopCause.BY_USER);
+                StopCause.BY_USER,
+                Optional.empty());
     }
 
     public SpecKey spec() {
@@ -165,6 +168,11 @@ public record Service(
                 .stopped(true)
                 .stopCause(StopCause.BY_USER)
                 .build();
+    }
+
+    /** Returns a copy whose current version starts no container of an earlier one. */
+    public Service recreated() {
+        return ServiceCopy.of(this).recreatedIn(Optional.of(version)).build();
     }
 
     public Service withStopCause(StopCause cause) {

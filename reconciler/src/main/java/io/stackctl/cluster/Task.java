@@ -22,6 +22,7 @@ import java.util.Optional;
  * @param moving whether a rebalance has marked it for replacement by a task on a node with fewer tasks
  * @param waitReason why the managers do not schedule or start the task
  * @param predecessorPorts the TCP ports that the previous task of its slot served when this one was told to start
+ * @param origin the earlier task of its slot that created the container which this task starts again
  */
 public record Task(
         TaskKey key,
@@ -40,7 +41,8 @@ public record Task(
         Revision placed,
         boolean moving,
         Optional<WaitReason> waitReason,
-        List<Integer> predecessorPorts) {
+        List<Integer> predecessorPorts,
+        Optional<TaskId> origin) {
     /** The prefix of {@link #waiting} when the task cannot start because of a node-local volume. */
     public static final String VOLUME_WAIT = "waiting for its data: ";
 
@@ -85,7 +87,8 @@ public record Task(
                 Revision.ZERO,
                 false,
                 waiting,
-                List.of());
+                List.of(),
+                Optional.empty());
     }
 
     public TaskId id() {
@@ -252,6 +255,18 @@ public record Task(
     /** Returns a copy that may start only after the given predecessor has ended. */
     public Task following(TaskId predecessor) {
         return TaskCopy.of(this).after(Optional.of(predecessor)).build();
+    }
+
+    /** The task that created this task's container. */
+    public TaskId containerTask() {
+        return origin.orElse(id());
+    }
+
+    /** Returns a copy that starts the predecessor's container again. */
+    public Task continuing(Task predecessor) {
+        return TaskCopy.of(this)
+                .origin(Optional.of(predecessor.containerTask()))
+                .build();
     }
 
     public Task withPredecessorPorts(List<Integer> ports) {

@@ -22,6 +22,7 @@ import java.util.Optional;
  * @param accepted the tokens of the hazards that the client accepts
  * @param inputs the files and variables that the client read
  * @param start the full names of the services that start even if a user has stopped them
+ * @param forceRecreate whether unchanged services get new containers too
  */
 public record DeployOptions(
         boolean prune,
@@ -34,7 +35,8 @@ public record DeployOptions(
         Optional<Duration> timeout,
         List<String> accepted,
         ReportedInputs inputs,
-        List<String> start) {
+        List<String> start,
+        boolean forceRecreate) {
     /**
      * In place of a plan's ID, accepts any plan without a {@link DataLoss} or a {@link SettingLoss}. A manager that does
      * not know this value refuses every plan as stale, so it never applies a loss either.
@@ -60,6 +62,7 @@ public record DeployOptions(
                 Optional.empty(),
                 List.of(),
                 ReportedInputs.NONE,
-                List.of());
+                List.of(),
+                false);
     }
 }

@@ -61,7 +61,8 @@ final class ServicePlanner {
 
     private void compare(Service live, ServiceSpec fromFile) {
         var running = draft.state().spec(live);
-        compare(live, running, Images.withKnownDigest(fromFile, running).withForceUpdate(running.forceUpdate()));
+        long forceUpdate = running.forceUpdate() + (draft.options().forceRecreate() ? 1 : 0);
+        compare(live, running, Images.withKnownDigest(fromFile, running).withForceUpdate(forceUpdate));
     }
 
     /** The secrets and configs of {@code requested} must already be pinned to versions. */
@@ -121,6 +122,9 @@ final class ServicePlanner {
     private void change(Service live, ServiceSpec running, ServiceSpec wanted) {
         var base = draft.isStackPlan() ? live : withScaledRollbackSpec(live, running, wanted);
         var updated = transition.updated(base, running, wanted, draft.nextVersion(live));
+        if (draft.options().forceRecreate()) {
+            updated = updated.recreated();
+        }
         draft.put(PlannedService.changed(draft.state(), live, updated, wanted));
         draft.steps.add(step(live, updated, running, wanted));
     }

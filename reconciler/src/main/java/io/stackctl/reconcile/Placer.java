@@ -71,7 +71,8 @@ final class Placer implements Stage {
         Function<Candidate, Optional<VolumeScheduler.Home>> home = candidate -> slotHomes
                 .of(draft.spec(candidate.service()), candidate.slotTasks(), candidate.task())
                 .or(() -> FileHomes.of(draft.state(), candidate.service(), candidate.slotTasks(), candidate.task())
-                        .map(node -> new VolumeScheduler.Home(node, Optional.empty())));
+                        .map(node -> new VolumeScheduler.Home(node, Optional.empty())))
+                .or(() -> new SlotContainers(draft, candidate.service()).home(candidate.slotTasks(), candidate.task()));
         var byVolumes = candidates.stream()
                 .collect(Collectors.partitioningBy(candidate -> VolumeMount.any(draft.spec(candidate.task()))
                         || home.apply(candidate).isPresent()
@@ -327,6 +328,7 @@ final class Placer implements Stage {
                     // Its progress deadline starts now.
                     task = task.dueFrom(draft.now());
                 }
+                task = new SlotContainers(draft, candidate.service()).placed(candidate.slotTasks(), task, node);
                 var changes = new ArrayList<Change>(gateways);
                 changes.addAll(volumes);
                 changes.add(new Change.PutTask(

@@ -23,8 +23,9 @@ final class Reaper implements Stage {
             int history = draft.state().settings().taskHistory();
             Optional<Task> evidence = RemovedFailure.of(draft, service);
             Optional<String> blamed = history >= MIN_HISTORY_WITH_BLAMED_TASK ? blamedTask(service) : Optional.empty();
+            var containers = new SlotContainers(draft, service);
             for (var slotTasks : draft.slotIndex(service).tasksBySlot()) {
-                reap(draft, slotTasks, history, evidence, blamed);
+                reap(draft, slotTasks, history, evidence, blamed, containers);
             }
             if (service.removing() && draft.state().tasks().of(service.id()).isEmpty()) {
                 remove(draft, service);
@@ -60,7 +61,12 @@ final class Reaper implements Stage {
 
     /** Always keeps a slot's newest task, because it marks a slot whose restarts are exhausted. */
     private static void reap(
-            TickDraft draft, SlotTasks slotTasks, int history, Optional<Task> evidence, Optional<String> blamed) {
+            TickDraft draft,
+            SlotTasks slotTasks,
+            int history,
+            Optional<Task> evidence,
+            Optional<String> blamed,
+            SlotContainers containers) {
         var changes = new ArrayList<Change>();
         int excess = history < 0 ? 0 : slotTasks.tasks().size() - Math.max(1, history);
         for (var task : slotTasks.tasks()) {
@@ -71,7 +77,10 @@ final class Reaper implements Stage {
                     && !showsDirectory(draft, slotTasks, task)
                     && !blamed.equals(Optional.of(task.id().value()));
             if ((removable || beyondHistory) && !task.equals(evidence.orElse(null))) {
-                changes.add(new Change.RemoveTask(task.key()));
+                // A task that stays for its container must not push a later failure out of the history.
+                if (!containers.mustKeep(slotTasks, task)) {
+                    changes.add(new Change.RemoveTask(task.key()));
+                }
                 excess--;
             }
         }

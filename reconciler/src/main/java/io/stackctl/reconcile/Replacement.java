@@ -91,7 +91,9 @@ final class Replacement {
     static void replace(TickDraft draft, Service service, SlotTasks slotTasks, Rollout policy, Attempts attempts) {
         var old = bestTask(slotTasks);
         boolean keepsOld = old.filter(Replacement::isStartingOrRunning).isPresent();
-        boolean startFirst = keepsOld && startsFirst(draft, service, old.orElseThrow(), policy);
+        boolean startFirst = keepsOld
+                && startsFirst(draft, service, old.orElseThrow(), policy)
+                && !new SlotContainers(draft, service).isContinued(old.orElseThrow());
         Optional<TaskId> after = startFirst
                 ? Optional.empty()
                 : Optional.of(old.orElse(slotTasks.newest()).id());

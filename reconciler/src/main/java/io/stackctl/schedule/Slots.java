@@ -13,12 +13,14 @@ import io.stackctl.spec.DataDirectory;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.project.ProjectLifecycle;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * Classifies the slots of a service. The reconciler, the planner and everything that displays or waits for a service
@@ -131,7 +133,11 @@ public record Slots(List<SlotTasks> kept, List<SlotTasks> surplus, List<Slot> mi
             (slotTasks.inUse() ? used : surplus).add(slotTasks);
         }
         if (used.size() <= replicas) {
-            return new Slots(used, surplus, freeSlots(used, replicas - used.size()), replicas);
+            int count = replicas - used.size();
+            List<Slot> missing = ProjectLifecycle.keepsContainers(spec)
+                    ? formerSlotsFirst(used, surplus, count)
+                    : freeSlots(used, count);
+            return new Slots(used, surplus, missing, replicas);
         }
         // A service with local data keeps its lowest-numbered slots: a stack that is stopped and started again fills
         // those slots, and must find the data that was in use.
@@ -151,6 +157,14 @@ public record Slots(List<SlotTasks> kept, List<SlotTasks> surplus, List<Slot> mi
             (slotTasks.inUse() && wanted ? kept : surplus).add(slotTasks);
         }
         return new Slots(kept, surplus, freeSlots(kept, completions - kept.size()), completions);
+    }
+
+    /** A project that is started again returns to the slots that have its containers, although their numbers may have gaps. */
+    private static List<Slot> formerSlotsFirst(List<SlotTasks> used, List<SlotTasks> vacated, int count) {
+        return Stream.concat(vacated.stream().map(SlotTasks::slot), freeSlots(used, count).stream())
+                .distinct()
+                .limit(Math.min(count, MAX_LISTED_MISSING))
+                .toList();
     }
 
     /** Returns the lowest free slot numbers. */

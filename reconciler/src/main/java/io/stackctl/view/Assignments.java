@@ -52,7 +52,8 @@ final class Assignments {
                 SharedNames.marked(state, spec),
                 task.addresses(),
                 files,
-                task.predecessorPorts());
+                task.predecessorPorts(),
+                task.origin());
     }
 
     /** Applies the settings that agents read and that change in place. A task keeps the lease that it started with. */

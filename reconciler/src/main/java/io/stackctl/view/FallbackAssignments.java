@@ -59,7 +59,8 @@ public final class FallbackAssignments {
                 spec,
                 task.addresses(),
                 files,
-                task.predecessorPorts());
+                task.predecessorPorts(),
+                task.origin());
     }
 
     /**

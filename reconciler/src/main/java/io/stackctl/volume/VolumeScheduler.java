@@ -131,8 +131,9 @@ public final class VolumeScheduler {
         var groupNodes = group.map(located -> groups.nodes(state, loads, located))
                 .flatMap(nodes -> allowedByVolumes(nodes, allowed));
         if (groupNodes.isPresent()) {
-            var chosen = Scheduler.placeOne(
-                            loads, key, id -> groupNodes.get().contains(id) && !hasWrongCopy(state, spec, slot, id))
+            Predicate<NodeId> suits = id -> groupNodes.get().contains(id) && !hasWrongCopy(state, spec, slot, id);
+            var chosen = home.flatMap(preferred -> Scheduler.placeOne(loads, key, suits.and(preferred.node()::equals)))
+                    .or(() -> Scheduler.placeOne(loads, key, suits))
                     .or(() -> Scheduler.placeOne(
                             loads, key, id -> groupNodes.get().contains(id)));
             if (chosen.isPresent()) {

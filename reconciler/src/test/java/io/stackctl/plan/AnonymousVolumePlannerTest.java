@@ -40,7 +40,8 @@ class AnonymousVolumePlannerTest {
             Optional.empty(),
             List.of(),
             ReportedInputs.NONE,
-            List.of());
+            List.of(),
+            false);
 
     private final Deploys deploys = new Deploys("node-a", "node-b", "node-c");
     private int ids;

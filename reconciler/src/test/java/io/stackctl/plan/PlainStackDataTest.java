@@ -143,7 +143,8 @@ class PlainStackDataTest {
                         Optional.empty(),
                         List.of(),
                         ReportedInputs.NONE,
-                        List.of()));
+                        List.of(),
+                        false));
 
         assertThat(spec().keepsTasksOf(before)).isFalse();
         assertThat(AnonymousVolumes.generationInNames(spec())).isEqualTo(2);

@@ -148,7 +148,8 @@ class ServiceLoginsTest {
                         Optional.empty(),
                         List.of(),
                         ReportedInputs.NONE,
-                        List.of()));
+                        List.of(),
+                        false));
         deploys.settle();
     }
 

@@ -58,7 +58,8 @@ class ServiceOperationsTest {
                 Optional.empty(),
                 List.of(),
                 ReportedInputs.NONE,
-                List.of());
+                List.of(),
+                false);
     }
 
     /** Pauses the update as the reconciler does once the canary tasks are serving. */

@@ -141,7 +141,8 @@ class StackRollbackTest {
                 Optional.empty(),
                 List.of(),
                 ReportedInputs.NONE,
-                List.of());
+                List.of(),
+                false);
         return StackPlanner.plan(deploys.state(), stack, options, Deploys.contents(stack), deploys.context());
     }
 }

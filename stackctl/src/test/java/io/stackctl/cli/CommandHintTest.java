@@ -131,7 +131,7 @@ class CommandHintTest {
 
     @ParameterizedTest
     @CsvSource({
-        "--force-recreate --project web, up --project --service web",
+        "--always-recreate-deps --project web, up --force-recreate --project --service web",
         "--project --no-deps web db, up --project --no-deps --service web --service db",
         "--remove-orphans --project web, up --project --service web",
         "--pull always --project web, up --resolve-image always --project --service web",

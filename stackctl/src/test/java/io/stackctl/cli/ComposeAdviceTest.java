@@ -28,7 +28,7 @@ class ComposeAdviceTest {
             up --project --pull missing ~ stackctl up --project --resolve-image changed
             up -d --timeout 30 ~ stackctl up -d --project
             --context prod -f a.yml up --scale web=3 ~ COMPOSE_FILE=a.yml stackctl scale --context prod web=3
-            up -d --force-recreate web ~ stackctl restart web
+            up -d --always-recreate-deps web ~ stackctl up -d --force-recreate --project --service web
             --dry-run up -d ~ stackctl diff --project
             -f a.yml deploy demo ~ stackctl deploy -c a.yml demo
             -f a.yml -f b.yml logs -f web ~ COMPOSE_FILE=a.yml:b.yml stackctl logs -f web
@@ -47,9 +47,8 @@ class ComposeAdviceTest {
             down -c a.yml -v ~ COMPOSE_FILE=a.yml stackctl down -v
             exec --compose-file=a.yml web ls ~ COMPOSE_FILE=a.yml stackctl exec web COMMAND
             up --remove-orphans web ~ stackctl up --project --service web
-            up --no-deps --force-recreate web ~ stackctl restart --no-deps web
-            up --project --service web --force-recreate ~ stackctl restart web
-            up --project --service web --force-recreate demo ~ stackctl restart demo_web
+            up --no-deps --always-recreate-deps web ~ stackctl up --no-deps --force-recreate --project --service web
+            up --project --always-recreate-deps ~ stackctl up --project --force-recreate
             up -c a.yml --scale web=3 demo ~ COMPOSE_FILE=a.yml stackctl scale demo_web=3
             -f a.yml -f b.yml -f a.yml up ~ stackctl up -c a.yml -c b.yml -c a.yml --project
             """)
@@ -62,7 +61,7 @@ class ComposeAdviceTest {
     @ValueSource(
             strings = {
                 "up: --abort-on-container-exit --abort-on-container-failure --always-recreate-deps --attach=a "
-                        + "--attach-dependencies --exit-code-from=a --force-recreate --menu --no-attach=a --no-build "
+                        + "--attach-dependencies --exit-code-from=a --menu --no-attach=a --no-build "
                         + "--no-color --no-log-prefix --no-recreate --no-start --pull=always --quiet-build --quiet-pull "
                         + "--remove-orphans --scale=a=2 -t5 --timestamps --wait --wait-timeout=5 -w --watch -y --yes "
                         + "--all-resources --ansi=never --compatibility --dry-run -fa --parallel=1 --project-directory=a -pa",
@@ -141,7 +140,7 @@ class ComposeAdviceTest {
 
     @Test
     void aPreviewIsNotFollowedByAChange() {
-        assertThat(refused("up --dry-run --force-recreate")).contains("diff").doesNotContain("restart");
+        assertThat(refused("up --dry-run --scale web=3")).contains("diff").doesNotContain("stackctl scale");
     }
 
     @ParameterizedTest

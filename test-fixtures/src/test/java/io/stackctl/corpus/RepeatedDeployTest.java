@@ -128,7 +128,8 @@ class RepeatedDeployTest {
                 Optional.empty(),
                 List.of(),
                 inputs,
-                List.of());
+                List.of(),
+                false);
     }
 
     private void noteFirstRefusal(String reason, String id) {

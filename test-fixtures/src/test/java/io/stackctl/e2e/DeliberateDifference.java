@@ -21,9 +21,6 @@ record DeliberateDifference(String topic, List<String> patterns) {
                     "(settings|site|source) / changed (code|config) / (app|web) starts: 0 <> 1",
                     "site / changed config / web setting: config-1 <> config-2"),
             new DeliberateDifference(
-                    "Files outside volumes",
-                    "restart / [a-z ]+ / always files outside volumes: 1 2 [0-9 ]+ <> (9|9 10|11|11 12|14)"),
-            new DeliberateDifference(
                     "The name of a service with replicas", "replicas / [a-z ]+ / client addresses: 2 <> 1"),
             new DeliberateDifference(
                     "`pre_stop`",
@@ -63,11 +60,7 @@ record DeliberateDifference(String topic, List<String> patterns) {
                     "resolver: nameserver 127.0.0.11 (.*) <> nameserver \\S+ \\1 attempts:5",
                     "NetworkSettings.Networks.shop_default.(Gateway|IPAMConfig.IPv4Address|IPAddress|IPPrefixLen|MacAddress): .*",
                     "hosts: (.*) \\S+ ID <> \\1 \\S+ shop-app-1"),
-            new DeliberateDifference(
-                    "Files outside volumes",
-                    "HostConfig.RestartPolicy.Name: always <> no",
-                    "RestartCount: 1 <> 0",
-                    "State.FinishedAt: TIME <> 0001.*"),
+            new DeliberateDifference("Restarts", "HostConfig.RestartPolicy.Name: always <> no", "RestartCount: 1 <> 0"),
             new DeliberateDifference(
                     "Owners and modes of files",
                     "access./(run/secrets/token|script): rw(x?) <> r\\2",

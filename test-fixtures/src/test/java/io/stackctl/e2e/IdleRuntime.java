@@ -1,5 +1,6 @@
 package io.stackctl.e2e;
 
+import java.time.Instant;
 import io.stackctl.cluster.Bytes;
 import io.stackctl.cluster.Node;
 import io.stackctl.fixtures.node.FakeContainerOperations;
@@ -40,13 +41,20 @@ import java.util.function.Function;
  * with it include only stackctl's own cost.
  */
 public final class IdleRuntime implements ContainerRuntime {
-    private record Container(String name, String task, SortedMap<String, String> labels, Condition condition) {}
+    private record Container(
+            String id,
+            String name,
+            String task,
+            SortedMap<String, String> labels,
+            Condition condition,
+            Optional<Instant> startedAt) {}
 
-    /** By name, which also serves as the ID. */
+    /** By ID, which is the name that a container was created with. */
     private final Map<String, Container> containers = new ConcurrentHashMap<>();
 
     private final Map<String, NetworkAssignment> networks = new ConcurrentHashMap<>();
     private final Map<String, ContainerDefinition> definitions = new ConcurrentHashMap<>();
+    private final Map<String, String> idsByLaterName = new ConcurrentHashMap<>();
     private final MemoryImages stored = new MemoryImages();
     private final Set<String> rateLimited = ConcurrentHashMap.newKeySet();
     private final Set<String> absent = ConcurrentHashMap.newKeySet();
@@ -231,13 +239,32 @@ public final class IdleRuntime implements ContainerRuntime {
         program.prepare(order).ifPresent(output -> crashes.put(order.name(), output));
         definitions.put(order.name(), order);
         containers.putIfAbsent(
-                order.name(), new Container(order.name(), order.task(), order.labels(), Condition.CREATED));
+                order.name(),
+                new Container(
+                        order.name(), order.name(), order.task(), order.labels(), Condition.CREATED, Optional.empty()));
         return new Created(order.name(), List.of());
     }
 
     @Override
+    public void reassign(ContainerState container, ContainerDefinition order) {
+        idsByLaterName.values().remove(container.container());
+        idsByLaterName.put(order.name(), container.container());
+        containers.computeIfPresent(
+                container.container(),
+                (id, now) ->
+                        new Container(id, order.name(), now.task(), now.labels(), now.condition(), now.startedAt()));
+    }
+
+    private String idOf(String container) {
+        return idsByLaterName.getOrDefault(container, container);
+    }
+
+    @Override
     public void start(String container) {
-        become(container, crashes.containsKey(container) ? Condition.EXITED : Condition.RUNNING);
+        become(
+                container,
+                crashes.containsKey(container) ? Condition.EXITED : Condition.RUNNING,
+                Optional.of(Instant.now()));
     }
 
     @Override
@@ -246,7 +273,7 @@ public final class IdleRuntime implements ContainerRuntime {
             throw RuntimeFailure.unreachable("idle", new IOException("timed out"));
         }
         respond();
-        become(container, Condition.EXITED);
+        become(container, Condition.EXITED, Optional.empty());
     }
 
     /** These containers write nothing, so there is nothing to pause. */
@@ -265,9 +292,11 @@ public final class IdleRuntime implements ContainerRuntime {
         throw new AssertionError("this engine never renames containers");
     }
 
-    private void become(String container, Condition condition) {
+    private void become(String container, Condition condition, Optional<Instant> start) {
         containers.computeIfPresent(
-                container, (_, now) -> new Container(now.name(), now.task(), now.labels(), condition));
+                container,
+                (id, now) ->
+                        new Container(id, now.name(), now.task(), now.labels(), condition, start.or(now::startedAt)));
     }
 
     @Override
@@ -278,17 +307,17 @@ public final class IdleRuntime implements ContainerRuntime {
 
     @Override
     public Optional<ContainerState> inspect(String container) {
-        return Optional.ofNullable(containers.get(container)).map(this::state);
+        return Optional.ofNullable(containers.get(idOf(container))).map(this::state);
     }
 
     private ContainerState state(Container found) {
         return new ContainerState(
-                found.name(),
+                found.id(),
                 found.name(),
                 found.labels(),
                 found.condition(),
                 0,
-                crashes.containsKey(found.name()) ? 1 : 0,
+                crashes.containsKey(found.id()) ? 1 : 0,
                 false,
                 Optional.empty(),
                 Health.NONE,
@@ -304,7 +333,7 @@ public final class IdleRuntime implements ContainerRuntime {
                 "",
                 Optional.empty(),
                 Optional.empty(),
-                Optional.empty(),
+                found.startedAt(),
                 List.of());
     }
 
@@ -312,7 +341,7 @@ public final class IdleRuntime implements ContainerRuntime {
     public List<ContainerSummary> containers() {
         return containers.values().stream()
                 .map(found -> new ContainerSummary(
-                        found.name(), found.name(), found.task(), found.condition() == Condition.RUNNING, Set.of()))
+                        found.id(), found.name(), found.task(), found.condition() == Condition.RUNNING, Set.of()))
                 .toList();
     }
 
@@ -341,7 +370,7 @@ public final class IdleRuntime implements ContainerRuntime {
 
     @Override
     public LogStream logs(String container, LogQuery query) {
-        var unread = new AtomicReference<>(Optional.ofNullable(crashes.get(container)));
+        var unread = new AtomicReference<>(Optional.ofNullable(crashes.get(idOf(container))));
         return new LogStream() {
             @Override
             public Optional<LogFrame> next() {
@@ -357,7 +386,7 @@ public final class IdleRuntime implements ContainerRuntime {
 
     @Override
     public ContainerOperations operations(String container) {
-        return new FakeContainerOperations(container, () -> containers.containsKey(container), commands);
+        return new FakeContainerOperations(container, () -> containers.containsKey(idOf(container)), commands);
     }
 
     @Override

@@ -185,7 +185,9 @@ class ProjectFilesTest {
                                     "shop")
                             .all())
                     .contains("exit code 3");
-            assertThat(upload(node, "shop_web")).isNotEqualTo(before);
+            assertThat(upload(node, "shop_web"))
+                    .as("the rollback starts the old container again")
+                    .isEqualTo(before);
             Files.writeString(upload(node, "shop_web").source().resolve("second"), "x");
 
             Files.createDirectory(volume);

@@ -152,6 +152,7 @@ public final class Agent implements AutoCloseable {
         var saved = disk.read(settings.owner().node());
         reporter.onChange(this::taskStatusChanged);
         worker.onEngineChange(redescribe::raise);
+        worker.onReassignedStart(redescribe::raise);
         saved.ifPresent(last -> {
             savedRevision = last.nodeState().revision();
             worker.resume(last.nodeState(), last.statuses());

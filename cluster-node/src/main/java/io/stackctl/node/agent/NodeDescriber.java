@@ -77,7 +77,10 @@ final class NodeDescriber {
     private List<AttachedContainer> attached() {
         try {
             var attachments = runtime.standaloneAttachments();
-            plane.updateAttachments(attachments, runtime.legacyMacInterfaces());
+            boolean reassigned = runners.get().stream()
+                    .anyMatch(runner ->
+                            runner.instructions().assignment().origin().isPresent());
+            plane.updateAttachments(attachments, runtime.legacyMacInterfaces(reassigned));
             attached = attachments.stream()
                     .map(StandaloneAttachment::container)
                     .sorted()

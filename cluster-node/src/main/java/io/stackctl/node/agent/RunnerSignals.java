@@ -6,21 +6,20 @@ import io.stackctl.node.agent.task.TaskContainer;
 import io.stackctl.node.agent.task.TaskRunner;
 import io.stackctl.node.docker.image.Images;
 import io.stackctl.spec.project.SharedNamespaces;
+import io.stackctl.view.TaskAssignment;
 import java.util.List;
-import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Wakes the task runners affected by an engine event. */
 final class RunnerSignals implements EngineWatch.Listener {
-    private final Consumer<String> signalTask;
     private final Supplier<List<TaskRunner>> runners;
     private final Images images;
     private volatile Runnable onNetworkLoss = () -> {};
+    private volatile Runnable onReassignedStart = () -> {};
 
-    RunnerSignals(Consumer<String> signalTask, Supplier<List<TaskRunner>> runners, Images images) {
-        this.signalTask = signalTask;
+    RunnerSignals(Supplier<List<TaskRunner>> runners, Images images) {
         this.runners = runners;
         this.images = images;
     }
@@ -29,9 +28,13 @@ final class RunnerSignals implements EngineWatch.Listener {
         onNetworkLoss = callback;
     }
 
+    void onReassignedStart(Runnable callback) {
+        onReassignedStart = callback;
+    }
+
     @Override
     public void taskChanged(String task) {
-        signalTask.accept(task);
+        find(task).forEach(TaskRunner::checkSoon);
     }
 
     @Override
@@ -54,20 +57,25 @@ final class RunnerSignals implements EngineWatch.Listener {
 
     @Override
     public void started(String task) {
-        find(task).ifPresent(runner -> {
+        find(task).forEach(runner -> {
             runner.container().markStarted();
             runner.manualStop().onStarted();
+            if (runner.instructions().assignment().origin().isPresent()) {
+                onReassignedStart.run();
+            }
         });
         // A container that was restarted has new namespaces.
         signal(runner ->
                 !SharedNamespaces.of(runner.instructions().assignment().spec()).isEmpty());
     }
 
-    private Optional<TaskRunner> find(String task) {
-        return runners.get().stream()
-                .filter(runner ->
-                        runner.instructions().assignment().key().task().value().equals(task))
-                .findFirst();
+    /** The runners that use a container with this task label. A hook's container has the ID of the task that runs it. */
+    private Stream<TaskRunner> find(String label) {
+        return runners.get().stream().filter(runner -> {
+            TaskAssignment task = runner.instructions().assignment();
+            return task.containerTask().equals(label)
+                    || task.key().task().value().equals(label);
+        });
     }
 
     @Override

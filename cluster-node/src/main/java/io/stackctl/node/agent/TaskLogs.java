@@ -5,6 +5,7 @@ import io.stackctl.cluster.NodeId;
 import io.stackctl.node.agent.link.ManagerLink;
 import io.stackctl.node.agent.link.ManagerLink.LinkBroken;
 import io.stackctl.node.agent.link.ManagerLink.LogSink;
+import io.stackctl.node.agent.task.ContainerRuns;
 import io.stackctl.node.docker.ContainerRuntime;
 import io.stackctl.node.docker.ContainerRuntime.LogFrame;
 import io.stackctl.node.docker.ContainerRuntime.LogQuery;
@@ -161,7 +162,11 @@ final class TaskLogs {
                 errors.add("task " + task + " is not on node " + node);
                 return;
             }
-            try (var frames = runtime.logs(container.get().name(), query(task))) {
+            String name = container.get().name();
+            Optional<ContainerRuns.Run> run = worker.run(task);
+            try (var frames = run.isPresent()
+                    ? RunLogs.open(runtime, name, run.get(), query(task))
+                    : runtime.logs(name, query(task))) {
                 copy(frames, container.get(), source);
             } catch (RuntimeFailure failure) {
                 // A pruned container has no logs, which is not an error.

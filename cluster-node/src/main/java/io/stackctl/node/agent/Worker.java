@@ -10,6 +10,7 @@ import io.stackctl.node.agent.lease.Leases;
 import io.stackctl.node.agent.process.KernelProcesses;
 import io.stackctl.node.agent.process.Processes;
 import io.stackctl.node.agent.stream.RunStream;
+import io.stackctl.node.agent.task.ContainerRuns;
 import io.stackctl.node.agent.task.Contents;
 import io.stackctl.node.agent.task.EngineWatch;
 import io.stackctl.node.agent.task.HostState;
@@ -77,7 +78,7 @@ public final class Worker implements AutoCloseable {
     /** Tasks whose runner has finished. */
     private final Set<TaskKey> finished = new HashSet<>();
 
-    /** Task keys by task ID, because engine events carry only the task ID. */
+    /** Task keys by task ID, because requests for logs and commands carry only the task ID. */
     private final Map<String, TaskKey> byTask = new HashMap<>();
 
     private Revision newestRevision = Revision.ZERO;
@@ -105,7 +106,8 @@ public final class Worker implements AutoCloseable {
             Leases leases,
             InstantSource clock,
             TaskSockets sockets,
-            UsedVolumes volumes) {
+            UsedVolumes volumes,
+            ContainerRuns runs) {
         return new Worker(new TaskRunnerContext(
                 owner,
                 runtime,
@@ -129,7 +131,8 @@ public final class Worker implements AutoCloseable {
                 volumes,
                 new NamespaceOwners(),
                 new PortSearchPace(),
-                new TraefikProxies()));
+                new TraefikProxies(),
+                runs));
     }
 
     UsedVolumes volumes() {
@@ -157,7 +160,7 @@ public final class Worker implements AutoCloseable {
         this.context = context;
         this.disconnections = new DisconnectionTracker(context.leases()::now);
         this.sweeper = new Sweeper(context, this::knownTaskIds);
-        this.signals = new RunnerSignals(this::checkSoon, this::runners, context.images());
+        this.signals = new RunnerSignals(this::runners, context.images());
         this.watch = new EngineWatch(context, signals);
         this.keeper = new LeaseKeeper(
                 context.runtime(),
@@ -327,6 +330,7 @@ public final class Worker implements AutoCloseable {
         context.networks().setDesired(nodeState.networks());
         context.publishedPorts().update(nodeState);
         context.namespaces().update(nodeState);
+        context.runs().update(nodeState);
         context.proxies().update(nodeState);
         for (var task : nodeState.tasks().values()) {
             var running = runners.get(task.key());
@@ -406,7 +410,22 @@ public final class Worker implements AutoCloseable {
     }
 
     private synchronized SortedSet<String> knownTaskIds() {
-        return new TreeSet<>(byTask.keySet());
+        var known = new TreeSet<>(byTask.keySet());
+        runners().forEach(runner -> known.add(runner.instructions().assignment().containerTask()));
+        return known;
+    }
+
+    /** Sets the callback to run, on any thread, when a container starts whose MAC addresses the engine may have chosen. */
+    void onReassignedStart(Runnable callback) {
+        signals.onReassignedStart(callback);
+    }
+
+    /** The task's time in a container that several tasks have used. */
+    synchronized Optional<ContainerRuns.Run> run(String task) {
+        return Optional.ofNullable(byTask.get(task))
+                .map(runners::get)
+                .flatMap(running ->
+                        context.runs().of(running.runner().instructions().assignment()));
     }
 
     /** Returns the name of the task's container, if the task is in the desired state. */

@@ -72,9 +72,7 @@ final class MacOverrides {
     private static Map<Ipv4Address, String> owners(DesiredNodeState nodeState) {
         var owners = new HashMap<Ipv4Address, String>();
         for (var task : nodeState.tasks().values()) {
-            task.addresses()
-                    .forEach(assigned ->
-                            owners.put(assigned.address(), task.key().task().value()));
+            task.addresses().forEach(assigned -> owners.put(assigned.address(), task.containerTask()));
         }
         return owners;
     }

@@ -18,7 +18,7 @@ import java.util.TreeMap;
  * The definition of a task's container: the spec plus the values that the node adds or expands. {@code environment},
  * {@code mounts} and {@code hostname} override those of the spec.
  *
- * @param task the task ID
+ * @param task the ID of the task under which the container and its files are known
  * @param files host files that are bind-mounted into the container
  * @param volumesFrom the ID of another container whose mounts this container also gets
  */

@@ -104,8 +104,11 @@ public interface ContainerRuntime extends AutoCloseable {
         return List.of();
     }
 
-    /** Returns the interfaces of running tasks whose MAC address is not derived from their IP address. */
-    default List<TaskInterface> legacyMacInterfaces() throws RuntimeFailure {
+    /** Returns the interfaces of running tasks whose MAC address is not derived from their IP address.
+     *
+     * @param reassigned whether a container on this node may have been {@linkplain #reassign reassigned}
+     */
+    default List<TaskInterface> legacyMacInterfaces(boolean reassigned) throws RuntimeFailure {
         return List.of();
     }
 
@@ -139,6 +142,11 @@ public interface ContainerRuntime extends AutoCloseable {
      * returns that container. Any other name clash fails with {@link RuntimeFailure.Kind#CONFLICT}.
      */
     Created create(ContainerDefinition definition) throws RuntimeFailure;
+
+    /** Gives a stopped container the definition's addresses and name. The name comes last, so it shows that the rest is done. */
+    default void reassign(ContainerState container, ContainerDefinition definition) throws RuntimeFailure {
+        throw new RuntimeFailure(RuntimeFailure.Kind.REFUSED, "this engine cannot start a container again");
+    }
 
     /** Sets whether to limit the logs of new containers for which neither their spec nor the engine configures logging. */
     default void rotateLogs(boolean rotate) {}

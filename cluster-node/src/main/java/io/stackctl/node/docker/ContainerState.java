@@ -84,6 +84,34 @@ public record ContainerState(
         anonymousVolumes = Immutable.sorted((Map<String, String>) anonymousVolumes);
     }
 
+    /** This container as it is for a task that has not started it yet. */
+    public ContainerState asUnstarted() {
+        return new ContainerState(
+                container,
+                name,
+                labels,
+                Condition.CREATED,
+                0,
+                0,
+                false,
+                Optional.empty(),
+                Health.NONE,
+                Optional.empty(),
+                terminal,
+                List.of(),
+                networks,
+                image,
+                false,
+                Optional.empty(),
+                anonymousVolumes,
+                stopSignal,
+                runtime,
+                Optional.empty(),
+                probe,
+                Optional.empty(),
+                namespaceOwners);
+    }
+
     public Optional<String> label(String key) {
         return Optional.ofNullable(labels.get(key));
     }

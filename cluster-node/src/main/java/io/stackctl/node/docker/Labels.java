@@ -14,7 +14,10 @@ import tools.jackson.databind.node.ObjectNode;
 public final class Labels {
     public static final String CLUSTER = "io.stackctl.cluster";
     public static final String NODE = "io.stackctl.node";
+
+    /** The task that created the container. A project's container keeps this label when later tasks start it again. */
     public static final String TASK = "io.stackctl.task";
+
     public static final String SERVICE = "io.stackctl.service";
     public static final String SERVICE_NAME = "com.docker.swarm.service.name";
     public static final String VERSION = "io.stackctl.version";
@@ -66,7 +69,7 @@ public final class Labels {
         labels.put("com.docker.swarm.service.id", task.key().service().value());
         labels.put(SERVICE_NAME, task.spec().name());
         labels.putAll(of(owner));
-        labels.put(TASK, task.key().task().value());
+        labels.put(TASK, task.containerTask());
         labels.put(SERVICE, task.key().service().value());
         labels.put(VERSION, Long.toString(task.version().value()));
         return labels;

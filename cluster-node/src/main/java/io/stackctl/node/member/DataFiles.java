@@ -35,6 +35,11 @@ public final class DataFiles {
         return dataDirectory.resolve(Membership.AGENT).resolve("lease");
     }
 
+    /** The directory that says which tasks have run in the containers of projects. */
+    static Path containerRuns(Path dataDirectory) {
+        return dataDirectory.resolve(Membership.AGENT).resolve("containers");
+    }
+
     /** The directory that lists the volumes in which tasks have data. */
     static Path volumes(Path dataDirectory) {
         return dataDirectory.resolve(Membership.AGENT).resolve("volumes");

@@ -18,6 +18,7 @@ import io.stackctl.node.agent.condition.OverlayCheck;
 import io.stackctl.node.agent.lease.Leases;
 import io.stackctl.node.agent.link.GrpcManagerLink;
 import io.stackctl.node.agent.task.ClusterSockets;
+import io.stackctl.node.agent.task.ContainerRuns;
 import io.stackctl.node.agent.task.Reporter;
 import io.stackctl.node.agent.task.TaskRunner;
 import io.stackctl.node.agent.volume.UsedVolumes;
@@ -180,7 +181,8 @@ public final class Membership implements AutoCloseable {
                 leases,
                 InstantSource.system(),
                 new ClusterSockets(config.engine(), config.dockerSocket()),
-                new UsedVolumes(DataFiles.volumes(config.dataDirectory()), runtime.volumes()));
+                new UsedVolumes(DataFiles.volumes(config.dataDirectory()), runtime.volumes()),
+                new ContainerRuns(DataFiles.containerRuns(config.dataDirectory())));
         this.certificate = new OwnCertificate(loops, savedCredentials);
         this.manager = hasManagerRole(savedCredentials) && standby.isEmpty()
                 ? Optional.of(new ManagerRole(

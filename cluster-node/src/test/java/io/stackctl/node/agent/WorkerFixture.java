@@ -15,6 +15,7 @@ import io.stackctl.fixtures.node.FakeRuntime;
 import io.stackctl.node.agent.lease.LeaseGuards;
 import io.stackctl.node.agent.lease.Leases;
 import io.stackctl.node.agent.process.OpenPorts;
+import io.stackctl.node.agent.task.ContainerRuns;
 import io.stackctl.node.agent.task.Contents;
 import io.stackctl.node.agent.task.LocalRoutingTracker;
 import io.stackctl.node.agent.task.NamespaceOwners;
@@ -36,6 +37,7 @@ import io.stackctl.node.docker.image.PullLimits;
 import io.stackctl.node.docker.mount.SecretFiles;
 import io.stackctl.node.limits.AgentLimits;
 import io.stackctl.node.limits.FairLimit;
+import io.stackctl.node.store.DurableFiles;
 import io.stackctl.view.AssignedFile.ContentKey;
 import io.stackctl.view.DesiredNodeState;
 import java.io.IOException;
@@ -149,7 +151,8 @@ public final class WorkerFixture implements AutoCloseable {
                 UsedVolumes.NONE,
                 new NamespaceOwners(),
                 new PortSearchPace(),
-                new TraefikProxies());
+                new TraefikProxies(),
+                new ContainerRuns(leaseFile.resolveSibling("containers")));
     }
 
     /** Simulates a daemon restart, which loses all in-memory state. */
@@ -211,6 +214,7 @@ public final class WorkerFixture implements AutoCloseable {
         try {
             Files.deleteIfExists(leaseFile);
             Files.deleteIfExists(leaseFile.resolveSibling("guards.renewal"));
+            DurableFiles.remove(leaseFile.resolveSibling("containers"));
             Files.deleteIfExists(leaseFile.getParent());
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);

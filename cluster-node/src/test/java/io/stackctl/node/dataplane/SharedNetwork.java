@@ -111,7 +111,8 @@ final class SharedNetwork {
                 Optional.empty(),
                 false,
                 Optional.empty(),
-                StopCause.BY_USER);
+                StopCause.BY_USER,
+                Optional.empty());
         commit(new Change.PutSpec(service.spec(), spec), new Change.PutService(service));
         return service;
     }

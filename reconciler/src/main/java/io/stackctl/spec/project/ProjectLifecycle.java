@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -73,6 +74,20 @@ public final class ProjectLifecycle {
      */
     public static boolean applies(ServiceSpec spec) {
         return Kind.of(spec) != Kind.SWARM;
+    }
+
+    /** Whether a task of the service starts its predecessor's container again. Every run of a job gets a new one. */
+    public static boolean keepsContainers(ServiceSpec spec) {
+        return applies(spec) && !spec.mode().job();
+    }
+
+    /** The command that gives the service new containers, although it has not changed. */
+    public static String recreateCommand(ServiceSpec spec) {
+        return Namespace.of(spec)
+                .filter(_ -> keepsContainers(spec))
+                .map(stack -> "stackctl up --force-recreate --project --service "
+                        + spec.name().replaceFirst("^" + Pattern.quote(stack + "_"), "") + " " + stack)
+                .orElse("stackctl service update --force " + spec.name());
     }
 
     /** Whether the service's rollout lasts until its tasks have completed, because other services wait for that. */

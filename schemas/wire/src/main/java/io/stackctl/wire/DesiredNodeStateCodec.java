@@ -157,6 +157,7 @@ public final class DesiredNodeStateCodec {
                 .setDesired(TaskCodec.DESIRED.toMessage(task.desired()))
                 .setSpec(SPEC.encode(task.key().service(), task.spec(), cache))
                 .addAllPredecessorPorts(task.predecessorPorts());
+        task.origin().ifPresent(origin -> message.setOrigin(origin.value()));
         task.addresses()
                 .forEach(address -> message.addAddresses(TaskAddressMessage.newBuilder()
                         .setNetwork(address.network().value())
@@ -175,7 +176,8 @@ public final class DesiredNodeStateCodec {
                 ScopeCodec.withScope(SpecCodec.read(message.getSpec()), message.hasScope(), message.getScope()),
                 Decoding.each(message.getAddressesList(), TaskCodec::address),
                 Decoding.each(message.getFilesList(), DesiredNodeStateCodec::file),
-                message.getPredecessorPortsList());
+                message.getPredecessorPortsList(),
+                Decoding.when(message.hasOrigin(), message.getOrigin(), TaskId::new));
     }
 
     private static AssignedFileMessage file(AssignedFile file) {

@@ -47,6 +47,7 @@ public final class ServiceCodec {
                         .setNetwork(network.value())
                         .setAddress(address.bits())));
         service.canary().ifPresent(message::setCanary);
+        service.recreatedIn().ifPresent(version -> message.setRecreatedIn(version.value()));
         switch (service.stopCause()) {
             case StopCause.ByUser _ -> {}
             case StopCause.LeftFile(long revision) -> message.setLeftFileIn(revision);
@@ -94,7 +95,8 @@ public final class ServiceCodec {
                                 Scalars.fromMessage(due.getAt()),
                                 due.getTimetable(),
                                 Decoding.when(due.hasLastRun(), due.getLastRun(), last -> Scalars.fromMessage(last)))),
-                stopCause(message));
+                stopCause(message),
+                Decoding.when(message.hasRecreatedIn(), message.getRecreatedIn(), SpecVersion::new));
     }
 
     private static StopCause stopCause(ServiceMessage message) {

@@ -45,6 +45,7 @@ public final class TaskCodec {
                 .setAttempts(attempts(task.attempts()))
                 .addAllPredecessorPorts(task.predecessorPorts());
         task.node().ifPresent(node -> message.setNode(node.value()));
+        task.origin().ifPresent(origin -> message.setOrigin(origin.value()));
         task.after().ifPresent(after -> message.setAfter(after.value()));
         task.addresses()
                 .forEach(address -> message.addAddresses(TaskAddressMessage.newBuilder()
@@ -76,7 +77,8 @@ public final class TaskCodec {
                 new Revision(message.getPlaced()),
                 message.getMoving(),
                 Decoding.when(message.hasWaiting(), message, TaskReasonCodec::readWaitReason),
-                message.getPredecessorPortsList());
+                message.getPredecessorPortsList(),
+                Decoding.when(message.hasOrigin(), message.getOrigin(), TaskId::new));
     }
 
     static TaskAddress address(TaskAddressMessage message) {

@@ -61,6 +61,7 @@ final class RequestMessages {
                 .setInheritsPorts(deploy.settings().inheritsPorts())
                 .setStrictImages(deploy.settings().strictImages())
                 .setRenewAnonymousVolumes(deploy.settings().renewAnonymousVolumes())
+                .setForceRecreate(deploy.settings().forceRecreate())
                 .addAllRegistryAuth(Pairs.toMessages(deploy.registryAuth()));
         deploy.settings()
                 .canary()

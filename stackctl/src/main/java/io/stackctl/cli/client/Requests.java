@@ -79,6 +79,7 @@ public final class Requests {
                     settings.canary(),
                     settings.inheritsPorts(),
                     settings.renewAnonymousVolumes(),
+                    settings.forceRecreate(),
                     settings.timeout(),
                     settings.strictImages(),
                     settings.skippedServices(),
@@ -122,7 +123,7 @@ public final class Requests {
                     registryAuth,
                     new DeploySettings("", Optional.empty(), 0)
                             .skipping(settings.skippedServices())
-                            .renewingAnonymousVolumes(settings.renewAnonymousVolumes())
+                            .renewing(settings.renewAnonymousVolumes(), settings.forceRecreate())
                             .withInputs(settings.inputs()),
                     source);
         }
@@ -145,6 +146,7 @@ public final class Requests {
      *     that they may still be in use
      * @param renewAnonymousVolumes whether services that normally reuse their anonymous volumes across tasks get new
      *     ones
+     * @param forceRecreate whether unchanged services get new containers too
      * @param timeout how long the client waits for the deploy; empty if it does not wait, or waits indefinitely
      * @param strictImages whether a tag that cannot be resolved is an error
      * @param skippedServices the full names of the services that the files define but the deploy leaves as they are
@@ -160,6 +162,7 @@ public final class Requests {
             Optional<CanarySize> canary,
             boolean inheritsPorts,
             boolean renewAnonymousVolumes,
+            boolean forceRecreate,
             Optional<Duration> timeout,
             boolean strictImages,
             List<String> skippedServices,
@@ -180,6 +183,7 @@ public final class Requests {
                     canary,
                     inheritsPorts,
                     false,
+                    false,
                     Optional.empty(),
                     false,
                     List.of(),
@@ -189,14 +193,15 @@ public final class Requests {
                     List.of());
         }
 
-        public DeploySettings renewingAnonymousVolumes(boolean renew) {
+        public DeploySettings renewing(boolean anonymousVolumes, boolean containers) {
             return new DeploySettings(
                     plan,
                     onFailure,
                     revisionsToKeep,
                     canary,
                     inheritsPorts,
-                    renew,
+                    anonymousVolumes,
+                    containers,
                     timeout,
                     strictImages,
                     skippedServices,
@@ -219,6 +224,7 @@ public final class Requests {
                     canary,
                     inheritsPorts,
                     renewAnonymousVolumes,
+                    forceRecreate,
                     timeout,
                     strict,
                     skippedServices,
@@ -236,6 +242,7 @@ public final class Requests {
                     canary,
                     inheritsPorts,
                     renewAnonymousVolumes,
+                    forceRecreate,
                     limit,
                     strictImages,
                     skippedServices,
@@ -253,6 +260,7 @@ public final class Requests {
                     canary,
                     inheritsPorts,
                     renewAnonymousVolumes,
+                    forceRecreate,
                     timeout,
                     strictImages,
                     skippedServices,
@@ -270,6 +278,7 @@ public final class Requests {
                     canary,
                     inheritsPorts,
                     renewAnonymousVolumes,
+                    forceRecreate,
                     timeout,
                     strictImages,
                     List.copyOf(services),
@@ -287,6 +296,7 @@ public final class Requests {
                     canary,
                     inheritsPorts,
                     renewAnonymousVolumes,
+                    forceRecreate,
                     timeout,
                     strictImages,
                     skippedServices,
@@ -304,6 +314,7 @@ public final class Requests {
                     canary,
                     inheritsPorts,
                     renewAnonymousVolumes,
+                    forceRecreate,
                     timeout,
                     strictImages,
                     skippedServices,
@@ -322,6 +333,7 @@ public final class Requests {
                     canary,
                     inheritsPorts,
                     renewAnonymousVolumes,
+                    forceRecreate,
                     timeout,
                     strictImages,
                     skippedServices,

@@ -77,6 +77,11 @@ public final class StackInput {
     private boolean renewAnonymousVolumes;
 
     @Option(
+            names = "--force-recreate",
+            description = "Give unchanged services new containers too, which discards their files outside volumes")
+    private boolean forceRecreate;
+
+    @Option(
             names = "--resolve-image",
             paramLabel = "WHEN",
             description = "Query the registry to resolve image digests: always, changed or never (default: always)")
@@ -284,7 +289,7 @@ public final class StackInput {
                 selection.describe(message),
                 GitRevision.of(Path.of(files.fileNames().getFirst())),
                 registryAuth ? RegistryCredentials.of(context, images(spec)) : new TreeMap<>(),
-                settings.renewingAnonymousVolumes(renewAnonymousVolumes)
+                settings.renewing(renewAnonymousVolumes, forceRecreate)
                         .withStrictImages(strictImages)
                         .accepting(file.accepted())
                         .withStatedRollbackOrders(statedRollbackOrders(stack, file))

@@ -14,6 +14,7 @@ enum OptionCategory {
             "--keep-secrets",
             "--backup",
             "--canary",
+            "--force-recreate",
             "--keep",
             "--message",
             "--on-failure",

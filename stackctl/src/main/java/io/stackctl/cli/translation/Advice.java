@@ -29,7 +29,6 @@ final class Advice {
     private String heading = "Write instead:";
     private String suffix = "";
     private boolean forStack;
-    private boolean restarts;
 
     Advice(String command, List<String> arguments) {
         this.command = command;
@@ -91,11 +90,6 @@ final class Advice {
         suffix += " " + text;
     }
 
-    /** Follows the line with a restart of what it deploys. */
-    void thenRestart() {
-        restarts = true;
-    }
-
     /** Follows the line with {@code scale}. {@code count} is as in {@code web=3}. */
     void thenScale(String count) {
         counts.add(count);
@@ -140,14 +134,6 @@ final class Advice {
         var lines = new ArrayList<>(List.of(heading));
         lines.add(line(command, wanted, option -> accepts(target, option), arguments) + suffix);
         // A preview must not be followed by a change.
-        if (restarts && !command.equals("diff")) {
-            List<String> services = values("--service");
-            lines.add(line(
-                    "restart",
-                    wanted,
-                    option -> isGlobal(target, option) || option.name().equals("--no-deps"),
-                    services.isEmpty() ? arguments : inStack(services)));
-        }
         if (!counts.isEmpty() && !command.equals("diff")) {
             lines.add(line("scale", wanted, option -> isGlobal(target, option), inStack(counts)));
         }

@@ -49,7 +49,7 @@ final class ComposeFlags {
             NO_COLOR,
             new Row("--remove-orphans", option("--prune")),
             new Row("--pull=", withValue(ComposeFlags::resolveImages)),
-            new Row("--force-recreate --always-recreate-deps", (advice, _, _) -> restartAfterward(advice)),
+            new Row("--always-recreate-deps", option("--force-recreate")),
             new Row("--scale=", withValue(Advice::thenScale)),
             new Row("--no-build", note("A deploy builds every service that has a build section.")),
             new Row("--no-recreate", missing("To start the deployed services unchanged, run:", "start")),
@@ -228,12 +228,6 @@ final class ComposeFlags {
 
     private static void resolveImages(Advice advice, String policy) {
         advice.addOption("--resolve-image", List.of("always", "never").contains(policy) ? policy : "changed");
-    }
-
-    private static void restartAfterward(Advice advice) {
-        // A restart must not overtake the deploy.
-        advice.omitOption("--detach");
-        advice.thenRestart();
     }
 
     private static void query(Advice advice, String expression) {

@@ -14,6 +14,7 @@ import io.stackctl.fixtures.engine.TestImages;
 import io.stackctl.fixtures.node.FakeMemoryMount;
 import io.stackctl.node.agent.lease.LeaseGuards;
 import io.stackctl.node.agent.lease.Leases;
+import io.stackctl.node.agent.task.ContainerRuns;
 import io.stackctl.node.agent.task.Reporter;
 import io.stackctl.node.agent.task.TaskSockets;
 import io.stackctl.node.agent.volume.UsedVolumes;
@@ -88,7 +89,8 @@ class DockerCommandsTest {
                 leases,
                 InstantSource.system(),
                 TaskSockets.UNCHANGED,
-                UsedVolumes.NONE);
+                UsedVolumes.NONE,
+                new ContainerRuns(directory.resolve("containers")));
         var disk = new LocalState(directory.resolve("assignment"));
         follower = new DesiredStateApplier(worker, reporter, _ -> dataPlaneUpdates.incrementAndGet(), disk, _ -> {});
         worker.start();

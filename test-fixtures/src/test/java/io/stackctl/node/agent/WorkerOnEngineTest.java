@@ -20,6 +20,7 @@ import io.stackctl.fixtures.engine.EngineOptions;
 import io.stackctl.fixtures.engine.TestEngine;
 import io.stackctl.fixtures.engine.TestImages;
 import io.stackctl.node.agent.lease.Leases;
+import io.stackctl.node.agent.task.ContainerRuns;
 import io.stackctl.node.agent.task.Reporter;
 import io.stackctl.node.agent.task.TaskSockets;
 import io.stackctl.node.agent.volume.UsedVolumes;
@@ -114,7 +115,8 @@ class WorkerOnEngineTest {
                 leases,
                 CLOCK,
                 TaskSockets.UNCHANGED,
-                UsedVolumes.NONE);
+                UsedVolumes.NONE,
+                new ContainerRuns(secrets.resolveSibling("containers")));
         worker.start();
     }
 

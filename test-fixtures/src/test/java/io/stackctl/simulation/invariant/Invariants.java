@@ -24,6 +24,7 @@ public final class Invariants {
                 new TaskFieldOwnership(),
                 new OneTaskPerSlot(),
                 new OneProcessPerSlot(),
+                new ContainersStayInTheirSlot(),
                 new LeasedSlotRunsOnce(),
                 new DrainedBeforeStop(),
                 new NodeCapacityRespected(),

@@ -150,14 +150,12 @@ public final class LeaseKeeper implements AutoCloseable {
         if (byName.isEmpty()) {
             // The container may have been renamed.
             return runtime.containers().stream()
-                    .filter(container -> container.running()
-                            && container.task().equals(task.key().task().value()))
+                    .filter(container -> container.running() && container.task().equals(task.containerTask()))
                     .map(ContainerRuntime.ContainerSummary::container)
                     .findFirst();
         }
         return byName.filter(state -> state.condition() == Condition.RUNNING
-                        && state.label(Labels.TASK)
-                                .equals(Optional.of(task.key().task().value())))
+                        && state.label(Labels.TASK).equals(Optional.of(task.containerTask())))
                 .map(state -> state.container());
     }
 

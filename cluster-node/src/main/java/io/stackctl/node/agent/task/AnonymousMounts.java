@@ -43,7 +43,8 @@ final class AnonymousMounts {
                 AnonymousVolumes.withImagePaths(spec, imagePaths),
                 assigned.addresses(),
                 assigned.files(),
-                assigned.predecessorPorts());
+                assigned.predecessorPorts(),
+                assigned.origin());
         this.paths = new TreeSet<>(imagePaths);
         paths.addAll(AnonymousVolumes.declaredPaths(spec));
         paths.addAll(AnonymousVolumes.paths(spec));

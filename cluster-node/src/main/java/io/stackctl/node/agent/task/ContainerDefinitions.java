@@ -51,7 +51,7 @@ public final class ContainerDefinitions {
         var hostname = spec.container().dns().hostname();
         return new ContainerDefinition(
                 Labels.containerName(task),
-                task.key().task().value(),
+                task.containerTask(),
                 spec,
                 Labels.of(task, owner),
                 environment(task, template),

@@ -11,6 +11,7 @@ final class ContainerStart {
     private final TaskRunnerContext context;
     private final EngineOutage outage;
     private boolean neverRan;
+    private boolean prepared;
 
     ContainerStart(TaskRunnerContext context, EngineOutage outage) {
         this.context = context;
@@ -27,6 +28,15 @@ final class ContainerStart {
      */
     boolean neverRan() {
         return neverRan;
+    }
+
+    void markPrepared() {
+        prepared = true;
+    }
+
+    /** A container that was taken over may have lost its files to a reboot, or a network to a prune, and cannot be created again. */
+    boolean needsPreparation(TaskAssignment task) {
+        return task.origin().isPresent() && !prepared;
     }
 
     /** What the task must wait for; empty if it may start now. */
@@ -62,7 +72,7 @@ final class ContainerStart {
         try {
             context.runtime().start(container.container());
         } catch (RuntimeFailure failure) {
-            throw failure.unreachable() ? failure : handleFailure(container, failure);
+            throw failure.unreachable() ? failure : handleFailure(task, container, failure);
         } finally {
             permit.get().close();
         }
@@ -81,15 +91,24 @@ final class ContainerStart {
     }
 
     /** A failed start may have run part of the way, so it is retried only if the container or one of its networks was pruned. */
-    private RuntimeFailure handleFailure(ContainerState container, RuntimeFailure failure) throws RuntimeFailure {
+    private RuntimeFailure handleFailure(TaskAssignment task, ContainerState container, RuntimeFailure failure)
+            throws RuntimeFailure {
         var message = "starting container failed: " + failure.text();
         if (!failure.objectRemoved()) {
-            return new RuntimeFailure(Kind.REFUSED, message);
+            return new RuntimeFailure(
+                    Kind.REFUSED,
+                    message
+                            + ContainerHandover.advice(context, task)
+                                    .map(advice -> "; " + advice)
+                                    .orElse(""));
         }
         neverRan = true;
         context.networks().invalidate();
         // The container refers to the removed network by ID, so it cannot use a recreated network.
-        context.runtime().remove(container.container());
+        prepared = false;
+        if (task.origin().isEmpty()) {
+            context.runtime().remove(container.container());
+        }
         return new RuntimeFailure(Kind.BROKEN, message);
     }
 }

@@ -47,8 +47,7 @@ public final class NamespaceOwners {
                     : runtime.inspect(Labels.containerName(owner.get()))
                             .filter(state -> state.condition() == ContainerState.Condition.RUNNING
                                     && state.label(Labels.TASK)
-                                            .equals(Optional.of(
-                                                    owner.get().key().task().value())));
+                                            .equals(Optional.of(owner.get().containerTask())));
             if (container.isEmpty()) {
                 return Optional.empty();
             }

@@ -5,6 +5,7 @@ import io.stackctl.node.docker.ContainerState;
 import io.stackctl.node.docker.Labels;
 import io.stackctl.spec.DockerSocket;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.project.ProjectLifecycle;
 
 /**
  * Warns about a container that an earlier version created without redirecting its socket mount to the cluster's socket.
@@ -15,9 +16,8 @@ final class OutdatedSocketCheck {
 
     static void check(TaskSockets sockets, ServiceSpec spec, ContainerState container, TaskStatusTracker tracker) {
         if (container.label(Labels.SOCKET_MOUNT).isEmpty() && sockets.redirectsAny(spec.container())) {
-            String text = DockerSocket.OUTDATED
-                    + " does not reach the cluster; to replace the task, run stackctl service update --force "
-                    + spec.name();
+            String text = DockerSocket.OUTDATED + " does not reach the cluster; to replace the task, run "
+                    + ProjectLifecycle.recreateCommand(spec);
             tracker.setWarning(new TaskWarning(TaskWarning.Kind.OUTDATED_SOCKET, text), true);
         }
     }

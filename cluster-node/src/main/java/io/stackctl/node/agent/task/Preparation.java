@@ -36,6 +36,7 @@ final class Preparation {
     private final TaskRunnerContext context;
     private final Runnable signal;
     private final PreStartHooks hooks;
+    private final ContainerHandover handover;
     private Optional<Images.Pull> pull = Optional.empty();
     private boolean pulled;
     private Optional<Duration> waitingForDataSince = Optional.empty();
@@ -51,6 +52,7 @@ final class Preparation {
     Preparation(TaskRunnerContext context, Runnable signal) {
         this.context = context;
         this.signal = signal;
+        this.handover = new ContainerHandover(context);
         this.hooks = new PreStartHooks(context, signal);
     }
 
@@ -61,8 +63,8 @@ final class Preparation {
         /** Nothing can be done until a signal or a new desired node state arrives. */
         record Waiting(String message) implements Progress {}
 
-        /** The container can be created only once the tasks whose namespaces it joins are running. */
-        record WaitingForNamespaces() implements Progress {}
+        /** The task gets its container only once the owners of its namespaces run, or its predecessor has ended. */
+        record WaitingForTasks(String message) implements Progress {}
 
         /** The task that this one replaces still runs on its data. */
         record WaitingForWriter(String path) implements Progress {}
@@ -99,7 +101,10 @@ final class Preparation {
                 && !SharedNamespaces.of(task.spec()).isEmpty();
         var modes = context.namespaces().modes(context.runtime(), task);
         if (waitsForRunningState || modes.isEmpty()) {
-            return new Progress.WaitingForNamespaces();
+            return new Progress.WaitingForTasks(NamespaceOwners.WAIT_MESSAGE);
+        }
+        if (task.origin().isPresent() && !handover.begin(task)) {
+            return new Progress.WaitingForTasks(ContainerHandover.WAIT_MESSAGE);
         }
         Optional<String> pathInUse = pathInUse(task);
         if (pathInUse.isPresent()) {
@@ -113,7 +118,7 @@ final class Preparation {
         var contents = new TaskFiles(task, template, context.contents()::find);
         var placed = context.files()
                 .place(
-                        task.key().task().value(),
+                        task.containerTask(),
                         files,
                         resolvConf,
                         contents::content,
@@ -133,7 +138,14 @@ final class Preparation {
                     yield new Progress.Waiting(StartQueue.WAITING);
                 }
                 try (var _ = permit.get()) {
-                    yield new Progress.Done(create(task, networks, binds, template, modes.get()));
+                    ContainerHandover.Creation creation = () -> create(task, networks, binds, template, modes.get());
+                    yield new Progress.Done(
+                            task.origin().isEmpty()
+                                    ? creation.create()
+                                    : handover.finish(
+                                            ContainerDefinitions.of(task, context.owner(), networks, binds, template),
+                                            modes.get().values(),
+                                            creation));
                 }
             }
         };
@@ -167,7 +179,7 @@ final class Preparation {
         return context.namespaces()
                 .owner(task, SharedNamespaces.Kind.NETWORK)
                 .filter(owner -> !owner.key().equals(task.key()) && !mountsResolvConf(task))
-                .flatMap(owner -> context.files().resolvConf(owner.key().task().value()));
+                .flatMap(owner -> context.files().resolvConf(owner.containerTask()));
     }
 
     /** A task in another task's network namespace resolves names as that task does. */

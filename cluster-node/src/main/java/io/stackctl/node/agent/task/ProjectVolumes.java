@@ -116,7 +116,7 @@ final class ProjectVolumes {
     void taskEnded(TaskRunnerContext context, TaskKey key) throws RuntimeFailure {
         var assigned = desired.map(nodeState -> nodeState.tasks().get(key));
         if (assigned.isPresent()) {
-            context.files().releaseLargeFiles(assigned.get());
+            context.runs().releaseLargeFiles(assigned.get(), context.files());
         }
         var task = running.get(key);
         if (task == null) {
@@ -266,7 +266,7 @@ final class ProjectVolumes {
                 int index = i;
                 var _ = change(context, mount, volume -> {
                     try (var source = volume.mountSource(mount.subpath().orElseThrow())) {
-                        context.files().subpaths(task.key().task().value()).mountIfReserved(index, source.path());
+                        context.files().subpaths(task.containerTask()).mountIfReserved(index, source.path());
                     }
                 });
             }

@@ -59,7 +59,8 @@ record ScopeCheck(TaskRunnerContext context, TaskAssignment task) {
                 spec,
                 task.addresses(),
                 task.files(),
-                task.predecessorPorts());
+                task.predecessorPorts(),
+                task.origin());
         var template = new TaskTemplate(complete, context.owner().node(), context.runtime()::describe);
         var expanded = ContainerDefinitions.of(complete, context.owner(), List.of(), List.of(), template)
                 .mounts();

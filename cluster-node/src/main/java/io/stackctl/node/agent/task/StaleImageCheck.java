@@ -4,6 +4,7 @@ import io.stackctl.cluster.Phase;
 import io.stackctl.node.docker.ContainerState;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.docker.image.Images;
+import io.stackctl.spec.project.ProjectLifecycle;
 import io.stackctl.view.TaskAssignment;
 
 /**
@@ -36,7 +37,7 @@ public final class StaleImageCheck {
                     .filter(current ->
                             !container.image().isEmpty() && !current.id().equals(container.image()))
                     .isPresent();
-            var update = "stackctl service update --force " + task.spec().name();
+            var update = ProjectLifecycle.recreateCommand(task.spec());
             // A status saved by an earlier version may still carry the warning in its old wording, so clear that
             // warning.
             tracker.setWarning(

@@ -66,7 +66,7 @@ public final class Statuses {
     }
 
     /** The container's process exited on its own. */
-    static Status exited(Status before, ContainerState container, Instant at) {
+    static Status exited(Status before, ContainerState container, Instant at, Optional<String> advice) {
         if (container.exitCode() == 0 && container.error().isEmpty()) {
             return ended(before, Phase.COMPLETE, at, routine("finished"), Optional.empty(), Optional.of(0));
         }
@@ -75,6 +75,7 @@ public final class Statuses {
             details.add("the container ran out of memory");
         }
         container.error().ifPresent(details::add);
+        advice.ifPresent(details::add);
         var error = new TaskError.Exited(container.exitCode(), String.join(": ", details));
         return failed(before, at, error, Optional.of(container.exitCode()));
     }

@@ -37,7 +37,7 @@ public final class Sweeper implements AutoCloseable {
     /** When the next low-priority sweep is due. */
     private Optional<Deadline> due = Optional.empty();
 
-    /** {@code knownTasks} supplies the IDs of the tasks that have a runner. */
+    /** {@code knownTasks} supplies the IDs of the tasks that have a runner, and of the tasks that created their containers. */
     public Sweeper(TaskRunnerContext context, Supplier<SortedSet<String>> knownTasks) {
         this.context = context;
         this.knownTasks = knownTasks;
@@ -139,6 +139,7 @@ public final class Sweeper implements AutoCloseable {
                 context.files().remove(task);
             }
         }
+        context.runs().retain(knownTasks);
         context.networks().sweep();
         if (failure.isPresent()) {
             throw failure.get();

@@ -2,7 +2,6 @@ package io.stackctl.node.agent.task;
 
 import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Status;
-import io.stackctl.cluster.TaskKey;
 import io.stackctl.node.docker.ContainerState;
 import io.stackctl.node.docker.ContainerState.Condition;
 import io.stackctl.node.docker.Labels;
@@ -29,6 +28,7 @@ public final class TaskContainer {
     private final ManualStop manualStop;
     private volatile Optional<String> id;
     private volatile boolean terminated;
+    private volatile boolean started;
     private boolean stoppedByAgent;
     private Optional<Duration> pausedSince = Optional.empty();
 
@@ -52,6 +52,11 @@ public final class TaskContainer {
         return id;
     }
 
+    /** Whether this daemon has seen that the task has run in its container. */
+    public boolean hasStarted() {
+        return started;
+    }
+
     public boolean hasId(String container) {
         return id.filter(container::equals).isPresent();
     }
@@ -73,10 +78,11 @@ public final class TaskContainer {
      * The task's status after its container exited although no manager asked for that. Many programs exit with 0 on {@code docker stop}.
      * Counting that as success would complete an interrupted job, and leave a service that restarts on failure without a task.
      */
-    Status exitStatus(TaskKey task, Status before, ContainerState container, HostState host) throws RuntimeFailure {
+    Status exitStatus(TaskAssignment task, Status before, ContainerState container, HostState host)
+            throws RuntimeFailure {
         var status = Statuses.withContainer(before, container);
         var now = context.clock().instant();
-        if (context.leases().hasExpired(task)) {
+        if (context.leases().hasExpired(task.key())) {
             return Statuses.leaseExpired(status, Optional.of(container.exitCode()), now);
         }
         if (host != HostState.UP) {
@@ -87,7 +93,7 @@ public final class TaskContainer {
         }
         return container.exitCode() == 0 && wasTerminated(container)
                 ? Statuses.failed(status, now, "task: its container was stopped on the node", Optional.of(0))
-                : Statuses.exited(status, container, now);
+                : Statuses.exited(status, container, now, ContainerHandover.adviceAfterExit(context, task, container));
     }
 
     private boolean wasTerminated(ContainerState container) throws RuntimeFailure {
@@ -116,8 +122,11 @@ public final class TaskContainer {
         if (found.isEmpty()) {
             found = context.runtime().inspect(name);
         }
-        found = found.filter(state ->
-                state.label(Labels.TASK).equals(Optional.of(task.key().task().value())));
+        // Ask for the holder last: whatever the next task has done to the container, it has taken it over before.
+        found = found.filter(state -> state.label(Labels.TASK).equals(Optional.of(task.containerTask()))
+                        && context.runs().holds(task))
+                .map(state -> asSeenBy(task, state));
+        started |= found.filter(state -> state.condition() != Condition.CREATED).isPresent();
         id = found.map(ContainerState::container);
         if (found.filter(state -> state.condition() == Condition.CREATED || state.condition() == Condition.RUNNING)
                 .isPresent()) {
@@ -127,6 +136,17 @@ public final class TaskContainer {
             restoreName(found.get(), name);
         }
         return found;
+    }
+
+    /** The exit of a container's previous run says nothing about the task that has taken it over. */
+    private ContainerState asSeenBy(TaskAssignment task, ContainerState state) {
+        boolean unstarted = state.condition() == Condition.EXITED
+                && context.runs()
+                        .of(task)
+                        .filter(run -> run.container().equals(Optional.of(state.container()))
+                                && run.previousStart().equals(state.startedAt()))
+                        .isPresent();
+        return unstarted ? state.asUnstarted() : state;
     }
 
     /** Inspects a new container. The failure limits how often a runner recreates one that is missing or dead. */

@@ -227,7 +227,11 @@ public final class TaskRunner implements Runnable {
         if (!adopted) {
             adopt(instructions);
         }
-        if (instructions.deleted() || desired == Desired.REMOVE) {
+        // The managers keep the task of a stopped project for the sake of its container.
+        if (instructions.deleted()
+                || (desired == Desired.REMOVE
+                        && !ProjectLifecycle.keepsContainers(
+                                instructions.assignment().spec()))) {
             return remove(instructions);
         }
         if (tracker.phase().terminal()) {
@@ -236,7 +240,7 @@ public final class TaskRunner implements Runnable {
             hooks.cancel(instructions.assignment());
             return NextStep.ON_SIGNAL;
         }
-        if (desired == Desired.SHUTDOWN) {
+        if (desired.compareTo(Desired.SHUTDOWN) >= 0) {
             return shutDown(instructions.assignment());
         }
         if (inbox.hostState() == HostState.STOPPING_TASKS) {
@@ -290,7 +294,7 @@ public final class TaskRunner implements Runnable {
         var scope = new ScopeCheck(context, task);
         scope.run();
         return switch (preparation.step(task, queue)) {
-            case Preparation.Progress.WaitingForNamespaces _ -> awaitNamespaceOwners(instructions);
+            case Preparation.Progress.WaitingForTasks(String message) -> awaitOtherTasks(instructions, message);
             case Preparation.Progress.WaitingForWriter(String path) -> {
                 tracker.setWaiting("waiting for the previous task, which still uses the data at " + path);
                 yield POLL_FOR_VOLUME;
@@ -298,6 +302,7 @@ public final class TaskRunner implements Runnable {
             case Preparation.Progress.Waiting(String message) -> waitWithMessage(message);
             case Preparation.Progress.Done(Created created) -> {
                 scope.run();
+                starter.markPrepared();
                 reportPrepared(created, taskContainer.requireUsable(task, created.container()));
                 yield NextStep.NOW;
             }
@@ -316,18 +321,15 @@ public final class TaskRunner implements Runnable {
         tracker.setStatus(status.withPhase(phase, now(), TaskActivity.routine("prepared")));
     }
 
-    /**
-     * A task that joins other tasks' namespaces becomes ready without a container, because its container can be created
-     * only once those tasks run.
-     */
-    private NextStep awaitNamespaceOwners(Instructions instructions) {
+    /** A task that joins other tasks' namespaces, or starts its predecessor's container, becomes ready without a container. */
+    private NextStep awaitOtherTasks(Instructions instructions, String message) {
         if (instructions.assignment().desired() == Desired.READY) {
             return tracker.phase() == Phase.PREPARING
                     ? advance(Phase.READY, TaskActivity.routine("prepared"))
                     : NextStep.ON_SIGNAL;
         }
-        tracker.setWaiting(NamespaceOwners.WAIT_MESSAGE);
-        // Poll, because the engine's events wake only the runner of the task that owns the namespace.
+        tracker.setWaiting(message);
+        // Poll, because the engine's events do not tell when another task's runner has finished its step.
         return NextStep.onSignalOrAfter(AgentLimits.NAMESPACE_POLL_INTERVAL);
     }
 
@@ -337,7 +339,9 @@ public final class TaskRunner implements Runnable {
      */
     private NextStep stepReady(Instructions instructions) throws RuntimeFailure, InterruptedException {
         Optional<ContainerState> found = inspect(instructions);
-        if (found.isPresent() && wasStarted(found.get())) {
+        if (found.isPresent()
+                && wasStarted(found.get())
+                && instructions.assignment().origin().isEmpty()) {
             taskContainer.stopIfRunning(found);
             context.runtime().remove(found.get().container());
             return NextStep.NOW;
@@ -353,7 +357,7 @@ public final class TaskRunner implements Runnable {
 
     private NextStep watch(Instructions instructions) throws RuntimeFailure, InterruptedException {
         Optional<ContainerState> found = inspect(instructions);
-        if (found.isEmpty() && starter.neverRan()) {
+        if (starter.neverRan() && (found.isEmpty() || starter.needsPreparation(instructions.assignment()))) {
             return prepare(instructions);
         }
         if (found.isEmpty()) {
@@ -374,6 +378,11 @@ public final class TaskRunner implements Runnable {
                     manualStop.forget();
                 }
                 NextStep next = runningCheck.run(instructions.assignment(), container);
+                ContainerHandover.advice(context, instructions.assignment())
+                        .ifPresent(advice -> tracker.setWarning(
+                                "a task has not become healthy; " + advice,
+                                tracker.phase() == Phase.STARTING
+                                        && tracker.status().unhealthy()));
                 if (tracker.phase() == Phase.RUNNING) {
                     storage.markServed(tracker.status().health().passed());
                 }
@@ -384,7 +393,7 @@ public final class TaskRunner implements Runnable {
     }
 
     private NextStep handleExit(TaskAssignment task, ContainerState container) throws RuntimeFailure {
-        Status ended = taskContainer.exitStatus(key, tracker.status(), container, inbox.hostState());
+        Status ended = taskContainer.exitStatus(task, tracker.status(), container, inbox.hostState());
         boolean mayBeManual = ProjectLifecycle.applies(task.spec())
                 && SlotHealth.isLongRunning(task.spec())
                 && ended.phase() != Phase.ORPHANED
@@ -510,12 +519,15 @@ public final class TaskRunner implements Runnable {
         if (!tracker.phase().terminal()) {
             shutDown(instructions.assignment());
         }
+        boolean shared = context.runs().isShared(instructions.assignment());
         Optional<ContainerState> container = inspect(instructions);
-        if (container.isPresent()) {
+        if (container.isPresent() && !shared) {
             volumes.removeContainer(instructions.assignment(), container.get());
         }
         hooks.cancel(instructions.assignment());
-        context.files().remove(key.task().value());
+        if (!shared) {
+            context.files().remove(key.task().value());
+        }
         return new NextStep.Never();
     }
 

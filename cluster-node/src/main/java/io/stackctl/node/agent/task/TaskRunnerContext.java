@@ -45,7 +45,8 @@ public record TaskRunnerContext(
         UsedVolumes volumes,
         NamespaceOwners namespaces,
         PortSearchPace portSearches,
-        TraefikProxies proxies) {
+        TraefikProxies proxies,
+        ContainerRuns runs) {
     /** The retry policy for engine calls. */
     public record Retry(int maxAttempts, Duration initialDelay, Duration maxDelay) {
         public static final Retry DEFAULT = new Retry(

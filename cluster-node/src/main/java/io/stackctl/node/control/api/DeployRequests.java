@@ -126,7 +126,8 @@ final class DeployRequests {
                 timeout(message),
                 message.getAcceptList(),
                 InputCodec.fromMessage(message.getInputs()),
-                message.getStartServicesList());
+                message.getStartServicesList(),
+                message.getForceRecreate());
     }
 
     private static Optional<Duration> timeout(DeployRequest message) {

@@ -145,7 +145,8 @@ public final class StackRequests {
                     options.timeout(),
                     options.accepted(),
                     ReportedInputs.NONE,
-                    options.start());
+                    options.start(),
+                    options.forceRecreate());
             return defaultOrders.keepIfUnchanged(stack, state, trial -> preview(state, trial, unreviewed));
         }
 

@@ -272,8 +272,8 @@ public final class DockerRuntime implements ContainerRuntime {
     }
 
     @Override
-    public List<TaskInterface> legacyMacInterfaces() throws RuntimeFailure {
-        return interfaces.find();
+    public List<TaskInterface> legacyMacInterfaces(boolean reassigned) throws RuntimeFailure {
+        return interfaces.find(reassigned);
     }
 
     @Override
@@ -331,6 +331,21 @@ public final class DockerRuntime implements ContainerRuntime {
                     .orElseThrow(() -> failure);
             connect(existing.container(), definition, existing.networks());
             return new Created(existing.container(), List.of());
+        }
+    }
+
+    /** Connects every network anew, because a container refers to a network by an ID that changes if it is created again. */
+    @Override
+    public void reassign(ContainerState container, ContainerDefinition requested) throws RuntimeFailure {
+        var definition = requested.with(networks.withEngineNames(requested.networking()));
+        if (definition.networking() instanceof Networking.ClusterNetworks) {
+            for (String network : container.networks()) {
+                disconnect(container.container(), network);
+            }
+            connect(container.container(), definition, List.of());
+        }
+        if (!container.name().equals(definition.name())) {
+            rename(container.container(), definition.name());
         }
     }
 

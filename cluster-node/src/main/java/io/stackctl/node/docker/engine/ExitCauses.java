@@ -59,7 +59,9 @@ record ExitCauses(EngineHttp http, EngineResolver resolver) {
     }
 
     boolean wasTerminated(String container) throws RuntimeFailure {
-        return EngineEvents.recorded(http, container, List.of("kill")).stream()
+        return EngineEvents.recorded(http, container, List.of("kill", "start")).reversed().stream()
+                .takeWhile(event ->
+                        !(event instanceof EngineEvent.OfContainer(var _, var action) && action.equals("start")))
                 .anyMatch(EngineEvent.Terminating.class::isInstance);
     }
 }

@@ -33,7 +33,7 @@ import java.util.function.Predicate;
 /**
  * Stores the secret and config files of tasks on a tmpfs that the daemon mounts. Each task has a directory, and each
  * file is bind-mounted onto its target. The files survive a daemon restart, so a restart needs no manager. A reboot
- * clears them, and they are recreated for new containers.
+ * clears them, and they are recreated for the next task.
  */
 public final class SecretFiles {
     private static final String DNS_DIRECTORY = "dns";
@@ -177,8 +177,8 @@ public final class SecretFiles {
             List<TaskAssignment> slot, Predicate<AssignedFile> matching, Predicate<TaskAssignment> successor) {
         // A task's directory last changes when its container is created.
         var modifiedAt = new HashMap<TaskAssignment, Long>();
-        slot.forEach(task -> modifiedAt.put(
-                task, root.resolve(task.key().task().value()).toFile().lastModified()));
+        slot.forEach(task ->
+                modifiedAt.put(task, root.resolve(task.containerTask()).toFile().lastModified()));
         var copies = new ArrayList<WritableCopy>();
         var last = Optional.<WritableCopy>empty();
         for (var task : slot.stream()
@@ -190,7 +190,7 @@ public final class SecretFiles {
             }
             for (int i = 0; i < task.files().size(); i++) {
                 var content = UnpackedArchives.content(
-                        root.resolve(task.key().task().value()).resolve(Integer.toString(i)));
+                        root.resolve(task.containerTask()).resolve(Integer.toString(i)));
                 if (matching.test(task.files().get(i)) && Files.exists(content)) {
                     last = Optional.of(new WritableCopy(task.key(), task.files().get(i), content));
                 }
@@ -262,7 +262,7 @@ public final class SecretFiles {
             if (ArchiveConfigs.storedImage(file).isEmpty()) {
                 continue;
             }
-            var location = root.resolve(task.key().task().value()).resolve(Integer.toString(i));
+            var location = root.resolve(task.containerTask()).resolve(Integer.toString(i));
             try {
                 if (!ArchiveConfigs.isWritable(file) || !Files.isDirectory(UnpackedArchives.content(location))) {
                     archives.remove(location);

@@ -15,14 +15,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Finds tasks whose MAC address the engine chose. The first stackctl release connected additional networks after
- * creating the container, and newer engines ignore the requested MAC address in that case.
+ * Finds tasks whose MAC address the engine chose. Newer engines ignore the requested MAC address if a network is
+ * connected after the container was created, which the first stackctl release did, and which a reassignment does.
  */
 public final class LegacyMacInterfaces {
     private final EngineHttp http;
     private final Owner owner;
 
-    /** No new such tasks are created, so the engine is no longer queried once the last has ended. */
+    /** Only a reassignment adds such a task, so the engine is otherwise not queried once the last has ended. */
     private volatile boolean noneLeft;
 
     public LegacyMacInterfaces(EngineHttp http, Owner owner) {
@@ -30,8 +30,8 @@ public final class LegacyMacInterfaces {
         this.owner = owner;
     }
 
-    public List<TaskInterface> find() throws RuntimeFailure {
-        if (noneLeft) {
+    public List<TaskInterface> find(boolean reassigned) throws RuntimeFailure {
+        if (noneLeft && !reassigned) {
             return List.of();
         }
         var call = EngineCall.get("containers", "json")

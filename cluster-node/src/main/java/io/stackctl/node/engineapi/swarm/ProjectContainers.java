@@ -48,6 +48,7 @@ record ProjectContainers(Cluster cluster, Changes changes, LocalEngine engine, S
                 .toList();
         Optional<TaskAssignment> newest = named.stream()
                 .max(Comparator.comparing(ProjectContainers::isActive)
+                        .thenComparing(runner -> runner.container().id().isPresent())
                         .thenComparing(runner -> task(runner).version()))
                 .map(ProjectContainers::task);
         if (newest.isEmpty() || belongsToEngine(name, newest.get(), use)) {
@@ -103,7 +104,7 @@ record ProjectContainers(Cluster cluster, Changes changes, LocalEngine engine, S
                 active.manualStop().announce(request.caller() + " through the Docker API");
             }
             if (!action.equals("stop") && !active.equals(named)) {
-                successors.record(id, nameOf(named), nameOf(active));
+                recordSuccessor(id, active);
             }
             return new ApiResponse.Proxied(
                     Optional.empty(),
@@ -117,8 +118,12 @@ record ProjectContainers(Cluster cluster, Changes changes, LocalEngine engine, S
         // An ended task never runs again, because its address and volumes may have passed to another.
         List<TaskRunner> earlier = slot.stream().filter(this::hasStarted).toList();
         changes.startService(task(named).key().service().value());
-        awaitSuccessor(named, earlier).ifPresent(next -> successors.record(id, nameOf(named), nameOf(next)));
+        awaitSuccessor(named, earlier).ifPresent(next -> recordSuccessor(id, next));
         return new ApiResponse.Buffered(204, Map.of(), "");
+    }
+
+    private void recordSuccessor(String id, TaskRunner next) {
+        successors.record(id, next.container().id().orElse(nameOf(next)));
     }
 
     /** Empty if the next task starts late or on another node. A client that polls at once would see the previous run. */
@@ -137,6 +142,10 @@ record ProjectContainers(Cluster cluster, Changes changes, LocalEngine engine, S
     }
 
     private boolean hasStarted(TaskRunner runner) {
+        if (task(runner).origin().isPresent()) {
+            // Until then, the engine shows the previous run.
+            return runner.container().hasStarted();
+        }
         return inspect(nameOf(runner))
                 .filter(found ->
                         !found.path("State").path("Status").asString("").equals("created"))

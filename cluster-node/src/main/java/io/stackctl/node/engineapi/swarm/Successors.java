@@ -9,20 +9,20 @@ import java.util.SequencedMap;
 final class Successors {
     private static final int SHORT_ID_LENGTH = 12;
 
-    private final SequencedMap<String, String> namesById = new LinkedHashMap<>();
+    private final SequencedMap<String, String> byId = new LinkedHashMap<>();
 
     /** The IDs that led to the ended container lead to its successor too. */
-    synchronized void record(String endedId, String endedName, String successorName) {
-        namesById.replaceAll((_, name) -> name.equals(endedName) ? successorName : name);
-        namesById.putLast(endedId, successorName);
-        if (namesById.size() > ApiLimits.MAX_SUCCESSORS) {
-            namesById.pollFirstEntry();
+    synchronized void record(String endedId, String successor) {
+        byId.replaceAll((_, known) -> known.equals(endedId) ? successor : known);
+        byId.putLast(endedId, successor);
+        if (byId.size() > ApiLimits.MAX_SUCCESSORS) {
+            byId.pollFirstEntry();
         }
     }
 
-    /** Returns the engine's name for the successor of the container with that full or short ID. */
+    /** Returns the successor of the container with that full or short ID. */
     synchronized Optional<String> of(String id) {
-        return namesById.entrySet().stream()
+        return byId.entrySet().stream()
                 .filter(entry ->
                         id.length() >= SHORT_ID_LENGTH && entry.getKey().startsWith(id))
                 .map(Map.Entry::getValue)

@@ -58,7 +58,7 @@ final class TraefikView {
                 .isPresent();
     }
 
-    /** Returns the IDs of the tasks to leave out of one list of containers, and records that Traefik sees the others. */
+    /** Returns the task labels of the containers to leave out of one list, and records that Traefik sees the others. */
     Set<String> beginList() {
         List<TaskRunner> runners = cluster.taskRunners();
         Set<String> hidden = hiddenAmong(runners);
@@ -66,7 +66,14 @@ final class TraefikView {
                 .filter(runner -> !hidden.contains(
                         runner.instructions().assignment().key().task().value()))
                 .forEach(runner -> runner.traefikRoute().markListed());
-        return hidden;
+        // The container of a task that waits for it still belongs to the predecessor.
+        return runners.stream()
+                .filter(runner -> runner.instructions().assignment().origin().isEmpty()
+                        || runner.container().id().isPresent())
+                .map(runner -> runner.instructions().assignment())
+                .filter(task -> hidden.contains(task.key().task().value()))
+                .map(TaskAssignment::containerTask)
+                .collect(Collectors.toSet());
     }
 
     /** Makes Traefik list the containers whenever the hidden tasks change. Ends only with an exception. */

@@ -11,8 +11,8 @@ class SuccessorsTest {
 
     @Test
     void anIdLeadsToTheLatestRun() {
-        successors.record(FIRST, "job.1", "job.2");
-        successors.record("b".repeat(64), "job.2", "job.3");
+        successors.record(FIRST, "b".repeat(64));
+        successors.record("b".repeat(64), "job.3");
 
         assertThat(successors.of(FIRST)).contains("job.3");
         assertThat(successors.of(FIRST.substring(0, 12))).contains("job.3");
@@ -21,9 +21,9 @@ class SuccessorsTest {
 
     @Test
     void theOldestIdIsForgotten() {
-        successors.record(FIRST, "job.1", "job.2");
+        successors.record(FIRST, "job.2");
         for (int i = 0; i < ApiLimits.MAX_SUCCESSORS; i++) {
-            successors.record("%064d".formatted(i), "ended." + i, "next." + i);
+            successors.record("%064d".formatted(i), "next." + i);
         }
 
         assertThat(successors.of(FIRST)).isEmpty();
