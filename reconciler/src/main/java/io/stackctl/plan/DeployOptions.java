@@ -22,6 +22,7 @@ import java.util.Optional;
  * @param accepted the tokens of the hazards that the client accepts
  * @param inputs the files and variables that the client read
  * @param start the full names of the services that start even if a user has stopped them
+ * @param forceRecreate whether unchanged services get new containers too
  */
 public record DeployOptions(
         boolean prune,
@@ -34,7 +35,8 @@ public record DeployOptions(
         Optional<Duration> timeout,
         List<String> accepted,
         ReportedInputs inputs,
-        List<String> start) {
+        List<String> start,
+        boolean forceRecreate) {
 
     public DeployOptions {
         keep = Math.clamp(keep, 0, Limits.STACK_REVISIONS_MOST);
@@ -55,6 +57,7 @@ public record DeployOptions(
                 Optional.empty(),
                 List.of(),
                 ReportedInputs.NONE,
-                List.of());
+                List.of(),
+                false);
     }
 }

@@ -68,8 +68,9 @@ final class Placer implements Stage {
         draft.addresses().load(draft.state(), networksThatMayNeedGateways(draft, candidates));
         // Tasks that use volumes or belong to a co-located group go first, because they have the fewest eligible nodes.
         var slotHomes = new SlotHomes(draft);
-        Function<Candidate, Optional<VolumeScheduler.Home>> home =
-                candidate -> slotHomes.of(draft.spec(candidate.service()), candidate.slotTasks(), candidate.task());
+        Function<Candidate, Optional<VolumeScheduler.Home>> home = candidate -> slotHomes
+                .of(draft.spec(candidate.service()), candidate.slotTasks(), candidate.task())
+                .or(() -> new SlotContainers(draft, candidate.service()).home(candidate.slotTasks(), candidate.task()));
         var byVolumes = candidates.stream()
                 .collect(Collectors.partitioningBy(candidate -> VolumeMount.any(draft.spec(candidate.task()))
                         || home.apply(candidate).isPresent()
@@ -334,6 +335,7 @@ final class Placer implements Stage {
                     // Its progress deadline starts now.
                     task = task.dueFrom(draft.now());
                 }
+                task = new SlotContainers(draft, candidate.service()).placed(candidate.slotTasks(), task, node);
                 var changes = new ArrayList<Change>(gateways);
                 changes.addAll(volumes);
                 changes.add(new Change.PutTask(
