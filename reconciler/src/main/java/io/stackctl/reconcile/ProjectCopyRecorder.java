@@ -102,7 +102,7 @@ final class ProjectCopyRecorder implements Stage {
                 && task.slot() instanceof Slot.Replica(int slot)
                 && volume.claims()
                         .get(new LocalVolume.Claim(draft.spec(task).name(), slot))
-                        .filter(volume.unwritten()::contains)
+                        .filter(claimed -> volume.unwritten().contains(claimed))
                         .isPresent()
                 && slotTasks.tasks().stream()
                         .filter(other -> other.creationOrder().compareTo(task.creationOrder()) > 0)

@@ -57,7 +57,9 @@ final class ProjectCopies {
         }
         if (files == Files.SPREAD) {
             return volume.unwritten().contains(node)
-                    || ownNode(volume).filter(volume.unwritten()::contains).isPresent();
+                    || ownNode(volume)
+                            .filter(own -> volume.unwritten().contains(own))
+                            .isPresent();
         }
         return volume.unwritten().contains(node) && mayLeaveSharedCopy(volume, node);
     }

@@ -105,7 +105,7 @@ class NewVolumePlacementTest {
         ServiceSpec web = service("web").withMode(new Mode.Replicated(2));
         deploys.deploy(withArchive(web, ArchiveConfigs.WRITABLE));
         deploys.settle();
-        ServiceSpec kept = Specs.withFilePerNode(web);
+        ServiceSpec kept = Specs.withSpreadingFile(web);
 
         assertThat(deploys.accepted(withArchive(kept, ArchiveConfigs.SYNCED), Deploys.PLAIN)
                         .hazards())

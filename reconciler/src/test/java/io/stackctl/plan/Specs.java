@@ -142,10 +142,9 @@ public final class Specs {
                         configs.stream().map(Specs::reference).toList()));
     }
 
-    /** Mounts a project's file {@code conf} at {@code /conf}, with a copy on each node. */
-    public static ServiceSpec withFilePerNode(ServiceSpec spec) {
-        var labels = Map.of(
-                SourceLabel.LABEL, "./conf", SourceLabel.FILE_LABEL, "true", MountSpec.Volume.DISPOSABLE_LABEL, "true");
+    /** Mounts a project's file {@code conf} at {@code /conf}, of which each node may have a copy. */
+    public static ServiceSpec withSpreadingFile(ServiceSpec spec) {
+        var labels = Map.of(SourceLabel.LABEL, "./conf", SourceLabel.FILE_LABEL, "true");
         return mounts(
                 spec,
                 new MountSpec.Volume(

@@ -81,14 +81,21 @@ class ReleasedFilesTest {
         }
     }
 
+    /** The changelog of 3.0.0 lists that change. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void theFilesWithEachKindOfMountChangeNothing(boolean upgraded) throws Exception {
+    void theFilesWithEachKindOfMountChangeOnlyTheUploadOfTwoOwners(boolean upgraded) throws Exception {
         ClusterState stored = ReleasedSamples.backup(ReleasedSamples.STORAGE);
         Path files = ReleasedSamples.file(ReleasedSamples.STORAGE, "files");
         try (var manager = new Manager(upgraded ? ReleasedSamples.upgraded(stored) : stored)) {
             manager.assertUnchangedBy(files.resolve("shop.yml"), "shop");
-            manager.assertUnchangedBy(files.resolve("notes/compose.yaml"), "--project", "notes");
+            String notes = files.resolve("notes/compose.yaml").toString();
+            assertThat(manager.run("diff", "--resolve-image", "never", "-c", notes, "--project", "notes")
+                            .out()
+                            .lines())
+                    .filteredOn(line -> line.matches("[-+~] service .*"))
+                    .map(line -> line.split(" +", -1)[2])
+                    .containsExactly("other-owner", "owner");
         }
     }
 

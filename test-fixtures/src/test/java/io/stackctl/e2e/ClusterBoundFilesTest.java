@@ -6,6 +6,8 @@ import io.stackctl.cli.CliRun;
 import io.stackctl.e2e.LabCluster.TaskLine;
 import io.stackctl.fixtures.Await;
 import io.stackctl.fixtures.engine.TestImages;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -55,8 +57,7 @@ class ClusterBoundFilesTest {
         shell("site_web.1", "printf a >> /etc/app.conf");
         shell("site_web.2", "printf b >> /etc/app.conf");
 
-        assertThat(deployReplicas(mount, 1)).contains("each node has its own copy");
-        assertThat(manager.run("backup", "status", "-o", "json", "site").out()).contains("file-per-node");
+        assertThat(deployReplicas(mount, 1)).contains("different nodes have separate copies");
         assertThat(nodes("site")).doesNotHaveDuplicates();
         assertThat(filesOfReplicas()).as("the uploads are taken over").containsExactly("one a", "one b");
 
@@ -99,16 +100,8 @@ class ClusterBoundFilesTest {
 
         manager.write("app.conf", "");
         deployReplicas(mount, 2);
-        assertThat(filesOfReplicas()).containsExactly("", "");
+        assertThat(filesOfReplicas()).as("an empty file replaces nothing").containsExactly("one ac", "one b");
 
-        manager.good("node", "update", "--availability", "drain", worker.name());
-        Await.until(
-                "both replicas run on the manager",
-                LabCluster.LIMIT,
-                () -> nodes("site").equals(List.of(manager.name(), manager.name())));
-        manager.good("node", "update", "--availability", "active", worker.name());
-
-        shell("site_web.1", "printf chosen >> /etc/app.conf");
         var synced = replicas("{type: bind, source: ./app.conf, target: /etc/app.conf, x-bind: sync}", 2);
         assertThat(deploy("site", synced).err()).contains("volume move --use-existing");
         var volume = manager.good("volume", "ls", "--quiet")
@@ -116,18 +109,51 @@ class ClusterBoundFilesTest {
                 .filter(name -> name.startsWith("site_"))
                 .findFirst()
                 .orElseThrow();
-        manager.good("volume", "move", "--use-existing", volume, manager.name());
+        manager.good("volume", "move", "--use-existing", "--from", worker.name(), volume, manager.name());
         deployed("site", synced);
+        shell("site_web.1", "printf chosen > /etc/app.conf");
         assertThat(filesOfReplicas()).containsExactly("chosen", "chosen");
 
-        // The engine's volume still has the labels of a copy on each node.
         manager.good("rm", "--yes", "site");
-        assertThat(deployed("site", replicas(mount, 2).replace("start-first", "stop-first")))
-                .doesNotContain("each node has its own copy");
+        deployed("site", replicas(mount, 2).replace("start-first", "stop-first"));
         assertThat(filesOfReplicas()).containsExactly("chosen", "chosen");
 
         manager.good("rm", "--volumes", "--yes", "site");
         assertThat(manager.good("volume", "ls")).doesNotContain("site_");
+    }
+
+    @Test
+    void aDrainMovesThoseWhoShareAnUnwrittenDirectory() throws IOException {
+        Files.createDirectories(manager.host().directory().resolve("pages"));
+        manager.write("pages/index.html", "page");
+        String services = """
+                services:
+                  web: &service
+                    <<: *common
+                    volumes: ["./pages:/pages"]
+                    deploy: {update_config: {monitor: 100ms}}
+                  worker: *service
+                """;
+        deployed("wiki", services);
+        String home = nodes("wiki").getFirst();
+
+        try {
+            assertThat(manager.good("node", "update", "--availability", "drain", home))
+                    .doesNotContain("only copy");
+            Await.until(
+                    "both have moved",
+                    LabCluster.LIMIT,
+                    () -> nodes("wiki").stream()
+                                    .filter(node -> !node.equals(home))
+                                    .count()
+                            == 2);
+            assertThat(shell("wiki_worker", "cat /pages/index.html")).isEqualTo("page");
+        } finally {
+            manager.good("node", "update", "--availability", "active", home);
+        }
+
+        manager.good("rm", "--volumes", "--yes", "wiki");
+        assertThat(manager.good("volume", "ls")).doesNotContain("wiki_");
     }
 
     @Test

@@ -57,9 +57,15 @@ class StorageUpgradeTest {
                     "the node has reconnected",
                     LIMIT,
                     () -> node.query("exec", "shop_db", "true").code() == 0);
+            assertThat(containers(storage)).isEqualTo(containers);
             deploy(storage, 2);
 
-            assertThat(containers(storage)).isEqualTo(containers);
+            assertThat(containers(storage))
+                    .as("only the uploads of two owners are replaced, by a volume")
+                    .hasSameSizeAs(containers)
+                    .containsAll(containers.stream()
+                            .filter(name -> !name.contains("owner.1."))
+                            .toList());
             assertThat(filesInVolumes(storage)).containsAll(files);
             assertServicesSeeTheirFiles(storage);
 

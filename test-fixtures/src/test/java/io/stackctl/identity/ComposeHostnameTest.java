@@ -36,7 +36,7 @@ class ComposeHostnameTest {
 
         assertThat(List.of(
                         mounting(SOCKET),
-                        mounting(SOCKET, filePerNode()),
+                        mounting(SOCKET, spreadingFile()),
                         mounting(SOCKET, volume(true), bind("/etc/localtime", true)),
                         plain.withContainer(plain.container().withCommand(command))))
                 .allSatisfy(spec -> {
@@ -77,7 +77,7 @@ class ComposeHostnameTest {
                 Optional.empty());
     }
 
-    private static MountSpec filePerNode() {
+    private static MountSpec spreadingFile() {
         var labels = Map.of(SourceLabel.FILE_LABEL, "true", MountSpec.Volume.DISPOSABLE_LABEL, "true");
         return new MountSpec.Volume(
                 Optional.of("conf"),
