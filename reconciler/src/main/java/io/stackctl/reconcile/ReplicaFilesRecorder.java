@@ -65,7 +65,9 @@ final class ReplicaFilesRecorder implements Stage {
                 var remaining = new TreeMap<>(task.status().writtenStorage());
                 if (remaining
                         .values()
-                        .removeIf(storage -> successor.isPresent() || SlotVolumeNames.isLeftBehind(storage))) {
+                        .removeIf(storage -> successor.isPresent()
+                                || SlotVolumeNames.isLeftBehind(storage)
+                                || isRemovedAfterMove(draft, spec, task, storage))) {
                     changes.add(new Change.PutTask(task.reporting(task.status().withWrittenStorage(remaining))));
                 }
             }
@@ -112,6 +114,7 @@ final class ReplicaFilesRecorder implements Stage {
                 && draft.state()
                         .volumes()
                         .get(volume)
+                        .filter(known -> task.node().filter(known::isOn).isEmpty())
                         .flatMap(known -> known.claims().get(new LocalVolume.Claim(spec.name(), slot)))
                         .filter(node -> !task.node().equals(Optional.of(node)))
                         .isPresent();

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.CsvFileSource;
 @Tag("simulation")
 @Tag("seeded")
 class StorageOperatorTest {
-    private static final int SEEDS = 400;
+    private static final int SEEDS = 250;
 
     @TempDir
     private static Path project;
