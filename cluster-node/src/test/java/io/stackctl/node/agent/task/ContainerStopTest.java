@@ -103,7 +103,7 @@ class ContainerStopTest {
         muchLater();
 
         assertThat(bench.await("old", Phase.RUNNING).error().orElseThrow())
-                .contains("may still write to /etc/letsencrypt");
+                .contains("may still write to directory /etc/letsencrypt");
     }
 
     @Test
