@@ -110,7 +110,7 @@ final class ProjectCopies {
         }
         NodeId best = volume.nodes().stream()
                 .filter(other -> is(other, usable))
-                .max(Comparator.comparing(
+                .max(Comparator.comparingInt(
                                 (NodeId other) -> volume.claimsOn(other).size())
                         .thenComparing(Comparator.reverseOrder()))
                 .orElseThrow();

@@ -33,13 +33,11 @@ public final class AccessList {
 
     private AccessList() {}
 
-    /** Gives the user the owner's permissions, or those for reading. Does nothing if the user has them already. */
+    /** Gives the user the owner's permissions, or those for reading. The entry also outlasts a change of the owner. */
     public static void admit(PinnedFile file, int uid, boolean writes) throws IOException {
         int mode = file.mode();
         int wanted = (mode >> 6) & (writes ? 7 : 7 & ~WRITE);
-        if (file.owner().uid() == uid || (mode & (mode >> 3) & wanted) == wanted) {
-            return;
-        }
+        boolean isNeeded = file.owner().uid() != uid && (mode & (mode >> 3) & wanted) != wanted;
         try (var libc = new Libc()) {
             SortedMap<Subject, Integer> entries = read(libc, file, mode);
             entries.merge(new Subject(USER, uid), wanted, (old, added) -> old | added);
@@ -59,11 +57,17 @@ public final class AccessList {
                     libc.buffer().address(),
                     bytes.position(),
                     0);
-            if (result < 0) {
+            if (result < 0 && isNeeded) {
                 throw new IOException(
                         "its services run as different users, and the file system refuses an access control list (error "
                                 + -result + "); give them one user, or add `x-bind: upload`");
             }
+        }
+    }
+
+    static boolean exists(PinnedFile file) {
+        try (var libc = new Libc()) {
+            return libc.attempt(Function.GETXATTR, libc.path(file.path()), libc.string(ATTRIBUTE), 0, 0) > 0;
         }
     }
 

@@ -125,12 +125,36 @@ public final class CopyImport {
             boolean canUseOriginalName = !VolumeWriter.exists(directory, name)
                     || (entry.path().equals(ArchiveEntry.ROOT) && directory.hasMatchingEntry(name, EMPTY_FILE))
                     || (original.isPresent() && directory.hasMatchingEntry(name, original.get()));
+            if (canUseOriginalName && entry.path().equals(ArchiveEntry.ROOT) && overwrite(directory, name, source)) {
+                return;
+            }
             VolumeWriter.put(
                     directory,
                     canUseOriginalName ? name : volume.savedName(directory, path),
                     source.owner(),
                     source.mode(),
                     content);
+        }
+    }
+
+    /** Another service may have mounted the file already, and would go on writing to one that a rename has replaced. */
+    private static boolean overwrite(PinnedFile directory, String name, PinnedFile source) throws IOException {
+        Optional<PinnedFile> found = directory.child(name);
+        if (found.isEmpty()) {
+            return false;
+        }
+        try (var file = found.get()) {
+            if (!file.isRegular() || !source.isRegular()) {
+                return false;
+            }
+            try (var out = Files.newOutputStream(file.path())) {
+                Files.copy(source.path(), out);
+            }
+            if (!AccessList.exists(file)) {
+                file.setOwner(source.owner());
+                file.setMode(source.mode());
+            }
+            return true;
         }
     }
 

@@ -254,4 +254,17 @@ class ProjectSyncTest {
                 .containsExactlyInAnyOrder(
                         "edited=task", "both=2", ".both.saved-1=task", "changed=2", "own/a=task", "link>" + root);
     }
+
+    @Test
+    void anImportedFileReachesTheTasksThatHaveMountedItAlready() throws Exception {
+        Path file = Files.createFile(volume.resolve("settings"));
+        Path mounted = Files.createLink(root.resolve("mounted"), file);
+        Path copy = Files.writeString(root.resolve("upload"), "task");
+
+        try (var pinned = PinnedFile.of(volume)) {
+            CopyImport.apply(new VolumeWriter(pinned), copy, Optional.empty(), Optional.of("settings"));
+        }
+
+        assertThat(mounted).hasContent("task");
+    }
 }
