@@ -104,7 +104,7 @@ public final class Requests {
                     registryAuth,
                     new DeploySettings("", Optional.empty(), 0)
                             .skipping(settings.skippedServices())
-                            .renewingAnonymousVolumes(settings.renewAnonymousVolumes())
+                            .renewing(settings.renewAnonymousVolumes(), settings.forceRecreate())
                             .withInputs(settings.inputs()),
                     source);
         }
@@ -127,6 +127,7 @@ public final class Requests {
      *     that they may still be in use
      * @param renewAnonymousVolumes whether services that normally reuse their anonymous volumes across tasks get new
      *     ones
+     * @param forceRecreate whether unchanged services get new containers too
      * @param timeout how long the client waits for the deploy; empty if it does not wait, or waits indefinitely
      * @param strictImages whether a tag that cannot be resolved is an error
      * @param skippedServices the full names of the services that the files define but the deploy leaves as they are
@@ -142,6 +143,7 @@ public final class Requests {
             Optional<CanarySize> canary,
             boolean inheritsPorts,
             boolean renewAnonymousVolumes,
+            boolean forceRecreate,
             Optional<Duration> timeout,
             boolean strictImages,
             List<String> skippedServices,
@@ -162,6 +164,7 @@ public final class Requests {
                     canary,
                     inheritsPorts,
                     false,
+                    false,
                     Optional.empty(),
                     false,
                     List.of(),
@@ -171,14 +174,15 @@ public final class Requests {
                     List.of());
         }
 
-        public DeploySettings renewingAnonymousVolumes(boolean renew) {
+        public DeploySettings renewing(boolean anonymousVolumes, boolean containers) {
             return new DeploySettings(
                     plan,
                     onFailure,
                     revisionsToKeep,
                     canary,
                     inheritsPorts,
-                    renew,
+                    anonymousVolumes,
+                    containers,
                     timeout,
                     strictImages,
                     skippedServices,
@@ -201,6 +205,7 @@ public final class Requests {
                     canary,
                     inheritsPorts,
                     renewAnonymousVolumes,
+                    forceRecreate,
                     timeout,
                     strict,
                     skippedServices,
@@ -218,6 +223,7 @@ public final class Requests {
                     canary,
                     inheritsPorts,
                     renewAnonymousVolumes,
+                    forceRecreate,
                     limit,
                     strictImages,
                     skippedServices,
@@ -235,6 +241,7 @@ public final class Requests {
                     canary,
                     inheritsPorts,
                     renewAnonymousVolumes,
+                    forceRecreate,
                     timeout,
                     strictImages,
                     skippedServices,
@@ -252,6 +259,7 @@ public final class Requests {
                     canary,
                     inheritsPorts,
                     renewAnonymousVolumes,
+                    forceRecreate,
                     timeout,
                     strictImages,
                     List.copyOf(services),
@@ -269,6 +277,7 @@ public final class Requests {
                     canary,
                     inheritsPorts,
                     renewAnonymousVolumes,
+                    forceRecreate,
                     timeout,
                     strictImages,
                     skippedServices,
@@ -286,6 +295,7 @@ public final class Requests {
                     canary,
                     inheritsPorts,
                     renewAnonymousVolumes,
+                    forceRecreate,
                     timeout,
                     strictImages,
                     skippedServices,
@@ -304,6 +314,7 @@ public final class Requests {
                     canary,
                     inheritsPorts,
                     renewAnonymousVolumes,
+                    forceRecreate,
                     timeout,
                     strictImages,
                     skippedServices,
