@@ -8,7 +8,6 @@ import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -54,7 +53,11 @@ public record VolumeDirectory(Path path) {
 
     /** Whether it contains anything but directories, such as {@code lost+found} and empty mount points. */
     public boolean hasFiles() throws IOException {
-        return hasEntry(entry -> !entry.isDirectory());
+        try (var found = Files.find(path.resolve("."), Integer.MAX_VALUE, (_, entry) -> !entry.isDirectory())) {
+            return found.findAny().isPresent();
+        } catch (UncheckedIOException failure) {
+            throw new IOException("cannot read " + path + ": " + failure.getMessage(), failure);
+        }
     }
 
     public boolean isEmpty() throws IOException {
@@ -85,24 +88,6 @@ public record VolumeDirectory(Path path) {
     /** Whether the data has been moved, or must never be. */
     public boolean isGivenUp() {
         return Files.exists(path.resolveSibling(MOVED));
-    }
-
-    /** Deletes everything in the directory. */
-    public void clear() throws IOException {
-        try (var entries = Files.list(path)) {
-            for (Path entry : entries.toList()) {
-                FileSystemCalls.delete(entry);
-            }
-        }
-    }
-
-    /** Whether any entry, including the directory itself, passes the test. */
-    public boolean hasEntry(Predicate<BasicFileAttributes> test) throws IOException {
-        try (var found = Files.find(path.resolve("."), Integer.MAX_VALUE, (_, entry) -> test.test(entry))) {
-            return found.findAny().isPresent();
-        } catch (UncheckedIOException failure) {
-            throw new IOException("cannot read " + path + ": " + failure.getMessage(), failure);
-        }
     }
 
     /** The bytes on disk; empty if they cannot be counted in time. */

@@ -30,7 +30,7 @@ import picocli.CommandLine.Parameters;
             "  stackctl restart demo",
             "  stackctl restart demo_worker demo_mail",
             "",
-            "Tasks are replaced as in a rolling update, and stopped services are started. A project's replica stops, and then starts its container again; for new containers, use `up --force-recreate`. Changes to the compose files and to a project's bound files need a deploy; a warning names the bound files that differ.",
+            "Tasks are replaced as in a rolling update, and stopped services are started. A project's replica stops, and then starts its container again; for new containers, run up with --force-recreate. Changes to the compose files and to a project's bound files need a deploy; a warning names the bound files that differ.",
             "Jobs and the services of the project's inactive profiles restart only if you name them. With --detach, all services restart at once."
         })
 public final class RestartCommand implements Callable<Integer>, ProjectCommand {
