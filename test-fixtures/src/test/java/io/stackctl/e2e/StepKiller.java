@@ -1,5 +1,7 @@
 package io.stackctl.e2e;
 
+import static java.util.Objects.requireNonNull;
+
 import com.sun.jdi.AbsentInformationException;
 import com.sun.jdi.Bootstrap;
 import com.sun.jdi.Location;
@@ -36,14 +38,14 @@ final class StepKiller implements AutoCloseable {
     StepKiller(Installation node, Map<String, Set<String>> methods) throws Exception {
         this.node = node;
         this.methods = methods;
-        arguments.get("localAddress").setValue("127.0.0.1");
-        arguments.get("port").setValue(Integer.toString(FreePorts.next()));
+        requireNonNull(arguments.get("localAddress")).setValue("127.0.0.1");
+        requireNonNull(arguments.get("port")).setValue(Integer.toString(FreePorts.next()));
         connector.startListening(arguments);
         node.stopDaemon();
         node.restartDaemon(Map.of(
                 "STACKD_JAVA_OPTIONS",
                 "-XX:TieredStopAtLevel=1 -agentlib:jdwp=transport=dt_socket,address=127.0.0.1:"
-                        + arguments.get("port").value()));
+                        + requireNonNull(arguments.get("port")).value()));
         thread = Thread.ofPlatform().daemon().start(this::run);
         node.awaitDaemon();
     }
@@ -80,7 +82,8 @@ final class StepKiller implements AutoCloseable {
             for (Event event : events) {
                 if (event instanceof ClassPrepareEvent prepared) {
                     for (Method method : prepared.referenceType().methods()) {
-                        if (methods.get(prepared.referenceType().name()).contains(method.name())) {
+                        if (requireNonNull(methods.get(prepared.referenceType().name()))
+                                .contains(method.name())) {
                             for (Location line : method.allLineLocations()) {
                                 daemon.eventRequestManager()
                                         .createBreakpointRequest(line)
