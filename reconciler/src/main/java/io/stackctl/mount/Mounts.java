@@ -47,6 +47,12 @@ public final class Mounts {
         return List.copyOf(mounts);
     }
 
+    /** The paths in the container at which tasks may leave the files behind. */
+    public static Set<String> disposableTargets(ServiceSpec spec) {
+        return Set.copyOf(
+                of(spec).stream().filter(Mount::disposable).map(Mount::target).toList());
+    }
+
     /** {@code mount} is one of {@link AnonymousVolumes#mounts}. */
     public static Mount of(ServiceSpec spec, MountSpec mount) {
         return of(spec, mount, AnonymousVolumes.paths(spec));

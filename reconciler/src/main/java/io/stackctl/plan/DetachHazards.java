@@ -2,6 +2,7 @@ package io.stackctl.plan;
 
 import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.Slot;
+import io.stackctl.mount.Mounts;
 import io.stackctl.plan.DataLosses.Finding;
 import io.stackctl.spec.AnonymousVolumeName;
 import io.stackctl.spec.AnonymousVolumes;
@@ -95,7 +96,7 @@ final class DetachHazards {
         boolean sameDevice = old.effectiveDriver().options().containsKey("device")
                 && old.effectiveDriver().equals(volume.effectiveDriver());
         return (sameDevice && old.subpath().equals(volume.subpath()))
-                || (volume.disposable() && old.name().equals(volume.name()));
+                || (Mounts.of(wanted, volume).disposable() && old.name().equals(volume.name()));
     }
 
     /**

@@ -3,10 +3,10 @@ package io.stackctl.plan;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
+import io.stackctl.mount.Mounts;
 import io.stackctl.schedule.SlotTasks;
 import io.stackctl.schedule.Slots;
 import io.stackctl.spec.AnonymousVolumes;
-import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.volume.VolumeReasons;
 import java.util.List;
@@ -41,14 +41,7 @@ final class DiscardedVolumes {
                 wanted,
                 (task, path) -> task.status().writtenStorage().containsKey(path)
                         && state.spec(live).keepsTasksOf(state.spec(task.spec()))
-                        && !hasDisposableMount(wanted, path));
-    }
-
-    private static boolean hasDisposableMount(ServiceSpec spec, String path) {
-        return spec.container().mounts().stream()
-                .anyMatch(mount -> mount instanceof MountSpec.Volume volume
-                        && volume.disposable()
-                        && AnonymousVolumes.normalizePath(volume.target()).equals(path));
+                        && !Mounts.disposableTargets(wanted).contains(path));
     }
 
     private static List<DataLoss> ofChangedService(

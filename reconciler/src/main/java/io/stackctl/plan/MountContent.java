@@ -1,5 +1,6 @@
 package io.stackctl.plan;
 
+import io.stackctl.mount.Mounts;
 import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.DataDirectory;
 import io.stackctl.spec.MountSpec;
@@ -7,6 +8,7 @@ import io.stackctl.spec.ServiceSpec;
 import io.stackctl.volume.VolumeMount;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /**
  * What a mount contains: a directory of a volume that outlives the service's tasks.
@@ -25,6 +27,7 @@ record MountContent(String target, String volume, String subpath, boolean readOn
     static List<MountContent> of(ServiceSpec service) {
         var spec = AnonymousVolumes.withNamedVolumes(service);
         var found = new ArrayList<MountContent>();
+        Set<String> disposable = Mounts.disposableTargets(service);
         for (var mount : spec.container().mounts()) {
             var singleMountSpec = spec.withContainer(spec.container().withMounts(List.of(mount)));
             var target = normalize(mount.target());
@@ -34,7 +37,8 @@ record MountContent(String target, String volume, String subpath, boolean readOn
                             normalize(bind.source().substring(directory.path().length()));
                     found.add(new MountContent(target, directory.volume(), subpath, bind.readOnly(), false));
                 }
-            } else if (mount instanceof MountSpec.Volume volume && !volume.disposable()) {
+            } else if (mount instanceof MountSpec.Volume volume
+                    && !disposable.contains(AnonymousVolumes.normalizePath(mount.target()))) {
                 var names = VolumeMount.of(singleMountSpec).stream()
                         .map(VolumeMount::name)
                         .toList();

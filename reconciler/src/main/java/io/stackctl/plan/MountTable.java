@@ -1,7 +1,7 @@
 package io.stackctl.plan;
 
-import io.stackctl.spec.AnonymousVolumes;
-import io.stackctl.spec.MountSpec;
+import io.stackctl.mount.Mount;
+import io.stackctl.mount.Mounts;
 import io.stackctl.spec.ServiceSpec;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +13,7 @@ import java.util.TreeMap;
 
 /** The mounts of a service, indexed by path and by volume. Paths are {@link MountContent#normalize normalized}. */
 final class MountTable {
-    private final List<MountSpec> mounts;
+    private final List<Mount> mounts;
     private final List<MountContent> contents;
 
     /** The positions in {@link #mounts} by path. They include the mounts that have no content. */
@@ -23,7 +23,7 @@ final class MountTable {
     private final Map<String, MountContent> firstByVolume = new TreeMap<>();
 
     MountTable(ServiceSpec spec) {
-        mounts = AnonymousVolumes.mounts(spec);
+        mounts = Mounts.of(spec);
         contents = MountContent.of(spec);
         for (int position = 0; position < mounts.size(); position++) {
             positions.computeIfAbsent(pathAt(position), _ -> new ArrayList<>()).add(position);
@@ -66,9 +66,8 @@ final class MountTable {
     /** Whether the data's volume is mounted at its path as a disposable volume. */
     boolean hasAsDisposable(MountContent data) {
         return positions.getOrDefault(data.target(), List.of()).stream()
-                .anyMatch(position -> mounts.get(position) instanceof MountSpec.Volume volume
-                        && volume.disposable()
-                        && volume.name().equals(Optional.of(data.volume())));
+                .map(mounts::get)
+                .anyMatch(mount -> mount.disposable() && mount.source().equals(data.volume()));
     }
 
     /** The paths of the mounts inside the data's directory, in the order of the spec. */

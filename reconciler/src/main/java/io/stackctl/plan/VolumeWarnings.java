@@ -4,6 +4,8 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Task;
+import io.stackctl.mount.Mount;
+import io.stackctl.mount.Mounts;
 import io.stackctl.schedule.Capacity;
 import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.DataDirectory;
@@ -218,9 +220,9 @@ final class VolumeWarnings {
     /** Warns if a service stores data on a node's local disk but may be scheduled on other nodes. */
     private Optional<String> localDataWarning(PlannedService planned) {
         var volumes = Stream.concat(
-                        namedVolumes(planned.spec())
-                                .filter(volume -> volume.onNodeDisk() && !volume.disposable())
-                                .map(volume -> volume.name().orElseThrow()),
+                        Mounts.of(planned.spec()).stream()
+                                .filter(Mount::isOnNodeDisk)
+                                .map(Mount::source),
                         DataDirectory.of(planned.spec()).stream().map(DataDirectory::volume))
                 .distinct()
                 .toList();

@@ -1,10 +1,12 @@
 package io.stackctl.volume;
 
 import io.stackctl.cluster.Slot;
+import io.stackctl.mount.Mounts;
 import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.ServiceSpec;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 
 /** The engine's names for the node-local volumes of a spec. Data directories are left out, as engines do not list them. */
@@ -19,8 +21,10 @@ public final class VolumeNames {
 
     /** The slot's volumes, except the disposable ones. These must not be silently replaced by a new volume. */
     public static List<String> nonDisposable(ServiceSpec spec, Slot slot) {
+        Set<String> disposable = Mounts.disposableTargets(spec);
         var kept = AnonymousVolumes.mounts(spec).stream()
-                .filter(mount -> mount instanceof MountSpec.Volume volume && !volume.disposable())
+                .filter(mount -> mount instanceof MountSpec.Volume
+                        && !disposable.contains(AnonymousVolumes.normalizePath(mount.target())))
                 .toList();
         return names(spec, kept, filtered -> VolumeMount.of(filtered, slot));
     }

@@ -9,6 +9,7 @@ import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Service;
+import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Status;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskKey;
@@ -32,6 +33,7 @@ import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.StackSpec;
 import io.stackctl.spec.archive.ArchiveConfigs;
 import io.stackctl.spec.project.SourceLabel;
+import io.stackctl.volume.VolumeNames;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -295,6 +297,20 @@ class ProjectCopiesTest {
 
         assertThat(deploy(released)).hasSize(1).doesNotContain(home);
         assertThat(volume().copies()).containsKey(home);
+    }
+
+    @Test
+    void aWrittenFileWithTheLabelIsDisposableForEveryRule() {
+        ServiceSpec web = service("web", 1, FILE);
+        written.add(deploy(web).getFirst());
+        run();
+        ServiceSpec labelled = Specs.labels(web, MountSpec.Volume.DISPOSABLE_LABEL, "true");
+        assertThat(deploys.accepted(stack(labelled), Deploys.PLAIN).hazards()).isEmpty();
+        deploy(labelled);
+
+        StackSpec without = Specs.stack("demo", Specs.service("demo_web").withMode(new Mode.Replicated(1)));
+        assertThat(deploys.accepted(without, Deploys.PLAIN).hazards()).isEmpty();
+        assertThat(VolumeNames.nonDisposable(labelled, new Slot.Replica(1))).isEmpty();
     }
 
     private static ServiceSpec service(String name, int replicas, Map<String, String> labels) {

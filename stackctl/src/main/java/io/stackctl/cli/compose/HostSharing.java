@@ -1,5 +1,7 @@
 package io.stackctl.cli.compose;
 
+import io.stackctl.mount.Mount;
+import io.stackctl.mount.Mounts;
 import io.stackctl.spec.DockerSocket;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.PortSpec;
@@ -187,9 +189,9 @@ final class HostSharing {
     private void linkVolumes() {
         var users = new TreeMap<String, List<ServiceSpec>>();
         for (var service : candidates) {
-            for (var mount : service.container().mounts()) {
-                if (mount instanceof MountSpec.Volume volume && volume.onNodeDisk() && !volume.disposable()) {
-                    users.computeIfAbsent(volume.name().orElseThrow(), _ -> new ArrayList<>())
+            for (Mount mount : Mounts.of(service)) {
+                if (mount.isOnNodeDisk()) {
+                    users.computeIfAbsent(mount.source(), _ -> new ArrayList<>())
                             .add(service);
                 }
             }

@@ -3,6 +3,7 @@ package io.stackctl.cli.compose;
 import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.framework.CommandException;
+import io.stackctl.mount.Mounts;
 import io.stackctl.report.ServiceState;
 import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.MountSpec;
@@ -68,7 +69,8 @@ record RenamedProject(StackSpec stack, Set<String> defined, Path directory) {
 
     private static Stream<String> writtenVolumes(ServiceSpec spec) {
         return AnonymousVolumes.mounts(spec).stream()
-                .flatMap(mount -> mount instanceof MountSpec.Volume volume && !volume.readOnly() && !volume.disposable()
+                .flatMap(mount -> mount instanceof MountSpec.Volume volume
+                                && Mounts.of(spec, mount).writesData()
                         ? volume.name().stream()
                         : Stream.empty());
     }

@@ -3,7 +3,8 @@ package io.stackctl.cli.listing;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
-import io.stackctl.spec.MountSpec;
+import io.stackctl.mount.Mount;
+import io.stackctl.mount.Mounts;
 import io.stackctl.spec.ServiceSpec;
 import java.util.Comparator;
 import java.util.List;
@@ -26,9 +27,9 @@ final class StrandedVolumes {
             Set<String> pinnedVolumes,
             Function<NodeId, Optional<String>> hostname) {
         var volumes = spec.container().mounts().stream()
-                .filter(mount ->
-                        mount instanceof MountSpec.Volume volume && volume.onNodeDisk() && !volume.disposable())
-                .map(mount -> ((MountSpec.Volume) mount).name().orElseThrow())
+                .map(mount -> Mounts.of(spec, mount))
+                .filter(Mount::isOnNodeDisk)
+                .map(Mount::source)
                 // A task with a pinned volume changes nodes only after a move, a restore, a failover or `volume
                 // forget`.
                 .filter(name -> !pinnedVolumes.contains(name))

@@ -3,6 +3,7 @@ package io.stackctl.cli.provision;
 import io.stackctl.cli.framework.CommandHint;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodesNamed;
+import io.stackctl.mount.Mounts;
 import io.stackctl.report.ServiceState;
 import io.stackctl.schedule.Constraints;
 import io.stackctl.spec.MountSpec;
@@ -124,7 +125,7 @@ record ReplacementSearch(Host host, ExistingCluster cluster, Problems problems, 
     private static boolean isDisposable(ServiceState service, VolumeMount mount) {
         return service.spec().container().mounts().stream()
                 .anyMatch(declared -> declared instanceof MountSpec.Volume volume
-                        && volume.disposable()
+                        && Mounts.of(service.spec(), volume).disposable()
                         && VolumeMount.refersTo(service.spec(), volume, mount.name()));
     }
 }
