@@ -7,6 +7,7 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.stackctl.cluster.Change;
+import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.Network;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeCondition;
@@ -130,6 +131,13 @@ class CodecRoundTripTest {
         collect(NodeCodec.toMessage(node), written);
         collect(TaskCodec.toMessage(task), written);
         assertThat(TaskCodec.fromMessage(TaskCodec.toMessage(task))).isEqualTo(task);
+        // Only a current copy without a transfer, a restore or a standby can be unwritten.
+        LocalVolume volume = LocalVolume.named("conf")
+                .with(node.id(), LocalVolume.Copy.CURRENT)
+                .withUnwritten(node.id(), true);
+        collect(VolumeCodec.toMessage(volume), written);
+        assertThat(VolumeCodec.read(VolumeCodec.toMessage(volume))).isEqualTo(volume);
+
         var declared = new TreeSet<String>();
         Stream.concat(
                         Spec.getDescriptor().getMessageTypes().stream(),
