@@ -6,6 +6,7 @@ import io.stackctl.cluster.ReplicaFiles;
 import io.stackctl.cluster.ReplicaFiles.Location;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
+import io.stackctl.schedule.Constraints;
 import io.stackctl.spec.DataDirectory;
 import io.stackctl.spec.ServiceSpec;
 import java.util.ArrayList;
@@ -28,9 +29,20 @@ public final class HostData {
                 .toList();
     }
 
+    /** Also true if the spec mounts a directory above the location. */
     public static boolean isMounted(ServiceSpec spec, Location location) {
         return Mounts.of(spec).stream()
-                .anyMatch(mount -> mount.isHostData() && mount.source().equals(location.storage()));
+                .anyMatch(mount -> mount.isHostData() && (location.storage() + "/").startsWith(mount.source() + "/"));
+    }
+
+    /** The first of the locations that holds the replica. Removing a node, or excluding it with a constraint, gives its files up. */
+    public static Optional<Location> holding(ClusterState state, ServiceSpec spec, List<Location> locations) {
+        return locations.stream()
+                .filter(location -> state.nodes()
+                        .get(location.node())
+                        .filter(Constraints.all(spec.placement().constraints()))
+                        .isPresent())
+                .findFirst();
     }
 
     /** The recorded locations, brought up to date with the host paths that the tasks report. */

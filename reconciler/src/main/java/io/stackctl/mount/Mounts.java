@@ -47,6 +47,16 @@ public final class Mounts {
         return List.copyOf(mounts);
     }
 
+    /** Whether {@code next} keeps files that the task's node does not watch, because the task's own spec made them disposable. */
+    public static boolean hasUnobservedData(ServiceSpec next, ServiceSpec own, Task task) {
+        return AnonymousVolumes.isDisposable(own)
+                && of(next, task).stream()
+                        .anyMatch(mount -> mount.isHostData()
+                                || (mount.place() == Place.ANONYMOUS
+                                        && mount.writesData()
+                                        && AnonymousVolumes.takesOver(next, own)));
+    }
+
     /** The paths in the container at which tasks may leave the files behind. */
     public static Set<String> disposableTargets(ServiceSpec spec) {
         return Set.copyOf(

@@ -107,7 +107,7 @@ final class DataLosses {
         return finder.findings;
     }
 
-    private static List<Service> prunedServices(PlanDraft draft) {
+    static List<Service> prunedServices(PlanDraft draft) {
         List<Service> pruned = new ArrayList<>();
         for (PlanStep step : draft.steps) {
             if (step instanceof PlanStep.Remove && step.subject().kind() == ObjectKind.SERVICE) {

@@ -44,7 +44,7 @@ final class DetachHazards {
                 .map(PlannedService::spec)
                 .filter(spec -> spec.name().equals(finding.service()))
                 .findFirst()
-                .or(() -> live.flatMap(pruned -> renamedTo(pruned, data)));
+                .or(() -> live.flatMap(pruned -> renamedTo(draft, pruned, data.target())));
         return heir.filter(spec -> live.isPresent()
                         ? finding.loss().kind() == DataLoss.Kind.HIDDEN || !keepsStorage(live.get(), spec, data)
                         : !continuesEarlierService(spec, data))
@@ -52,7 +52,7 @@ final class DetachHazards {
     }
 
     /** The new service that takes the place of a pruned one. If there is none, pruning is consent enough. */
-    private Optional<ServiceSpec> renamedTo(ServiceSpec pruned, MountContent data) {
+    static Optional<ServiceSpec> renamedTo(PlanDraft draft, ServiceSpec pruned, String target) {
         var before = new MountTable(pruned);
         return draft.planned.stream()
                 .filter(PlannedService::isNew)
@@ -60,7 +60,7 @@ final class DetachHazards {
                 .filter(spec -> {
                     var after = new MountTable(spec);
                     if (mayRunSameProgram(pruned, spec)) {
-                        return mountAt(spec, data.target()).isPresent()
+                        return mountAt(spec, target).isPresent()
                                 || after.volumes().stream().anyMatch(before.volumes()::contains);
                     }
                     return before.contents().stream()
@@ -70,12 +70,12 @@ final class DetachHazards {
     }
 
     /** A built image is named after its service, so its name changes in a rename. */
-    private boolean mayRunSameProgram(ServiceSpec pruned, ServiceSpec added) {
+    private static boolean mayRunSameProgram(ServiceSpec pruned, ServiceSpec added) {
         return repository(pruned).equals(repository(added))
                 || (isNamedAfterService(pruned) && isNamedAfterService(added));
     }
 
-    private boolean isNamedAfterService(ServiceSpec spec) {
+    private static boolean isNamedAfterService(ServiceSpec spec) {
         return repository(spec).replace('-', '_').endsWith(spec.name().replace('-', '_'));
     }
 

@@ -6,12 +6,18 @@ import io.stackctl.cluster.Service;
 import io.stackctl.mount.HostData;
 import io.stackctl.mount.Mount;
 import io.stackctl.mount.Mounts;
+import io.stackctl.schedule.SlotTasks;
 import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.project.Colocation;
+import io.stackctl.volume.VolumeAffinity;
+import io.stackctl.volume.VolumeMount;
+import io.stackctl.volume.VolumeReasons;
+import io.stackctl.volume.VolumeScheduler;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 
 /** Finds the host paths with a replica's data that a change would no longer mount where the service expects them. */
@@ -22,22 +28,59 @@ final class HostDataHazards {
         var hazards = new ArrayList<Hazard>();
         for (PlannedService service : draft.planned) {
             service.before()
-                    .filter(_ -> !AnonymousVolumes.isDisposable(service.spec()))
-                    .ifPresent(live -> {
-                        for (Mount mount : mountsWithData(draft.state(), live)) {
-                            if (!isKept(mount, service.spec())) {
-                                hazards.add(new Hazard(
-                                        Hazard.Kind.DETACH,
-                                        mount.source(),
-                                        live.name() + " would no longer find its data at " + mount.target()
-                                                + "; it is in " + mount.source() + " on its node",
-                                        List.of("To keep the data, leave the mount at " + mount.target()
-                                                + " as it was")));
-                            }
-                        }
-                    });
+                    .ifPresent(live -> mountsWithData(draft.state(), live).stream()
+                            .flatMap(mount -> hazard(draft.state(), live, mount, service.spec()).stream())
+                            .forEach(hazards::add));
+        }
+        for (Service pruned : DataLosses.prunedServices(draft)) {
+            for (Mount mount : mountsWithData(draft.state(), pruned)) {
+                DetachHazards.renamedTo(draft, draft.state().spec(pruned), mount.target())
+                        .flatMap(heir -> hazard(draft.state(), pruned, mount, heir))
+                        .ifPresent(hazards::add);
+            }
         }
         return hazards;
+    }
+
+    private static Optional<Hazard> hazard(ClusterState state, Service live, Mount mount, ServiceSpec wanted) {
+        if (AnonymousVolumes.isDisposable(wanted)) {
+            return Optional.empty();
+        }
+        Optional<String> remedy = isKept(mount, wanted)
+                ? moveOfDistantVolume(state, live, mount, wanted)
+                : Optional.of("leave the mount at " + mount.target() + " as it was");
+        return remedy.map(advice -> new Hazard(
+                Hazard.Kind.DETACH,
+                mount.source(),
+                wanted.name() + " would no longer find its data at " + mount.target() + "; it is in " + mount.source()
+                        + " on its node",
+                List.of("To keep the data, " + advice)));
+    }
+
+    /** A replica follows its volumes, so one that it begins to mount must be on the node with its files. */
+    private static Optional<String> moveOfDistantVolume(
+            ClusterState state, Service live, Mount mount, ServiceSpec wanted) {
+        Set<String> known = Set.copyOf(
+                VolumeMount.of(state.spec(live)).stream().map(VolumeMount::name).toList());
+        if (VolumeMount.of(wanted).stream().map(VolumeMount::name).allMatch(known::contains)) {
+            return Optional.empty();
+        }
+        var scheduler = new VolumeScheduler(state);
+        for (SlotTasks slotTasks : SlotTasks.all(state.tasks().of(live.id()))) {
+            List<Location> files = HostData.inUse(state, state.spec(live), slotTasks.slot(), slotTasks.tasks()).stream()
+                    .filter(location -> location.storage().equals(mount.source()))
+                    .toList();
+            Location home = HostData.holding(state, wanted, HostData.mounted(wanted, files))
+                    .orElse(null);
+            if (home != null
+                    && scheduler.allowed(state, wanted, slotTasks.slot())
+                            instanceof VolumeAffinity.Nodes.Only(var nodes, var volume)
+                    && !nodes.contains(home.node())) {
+                return Optional.of(
+                        "first run: stackctl volume move " + volume + " " + VolumeReasons.name(state, home.node()));
+            }
+        }
+        return Optional.empty();
     }
 
     private static List<Mount> mountsWithData(ClusterState state, Service live) {

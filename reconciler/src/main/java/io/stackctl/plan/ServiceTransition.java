@@ -7,6 +7,7 @@ import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.SpecVersion;
+import io.stackctl.mount.Mounts;
 import io.stackctl.port.TargetChange;
 import io.stackctl.release.Rollbacks;
 import io.stackctl.release.Scaling;
@@ -14,6 +15,7 @@ import io.stackctl.rollout.SlotHealth;
 import io.stackctl.rollout.SlotUpdates;
 import io.stackctl.schedule.SlotTasks;
 import io.stackctl.schedule.Slots;
+import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.project.ProjectLifecycle;
 import java.time.Instant;
@@ -98,7 +100,13 @@ record ServiceTransition(
      * already in progress or a new target port has to be checked.
      */
     Service updated(Service live, ServiceSpec running, ServiceSpec wanted, SpecVersion next) {
-        boolean replacesTasks = Replacement.needed(running, wanted);
+        boolean replacesTasks = Replacement.needed(running, wanted)
+                || (AnonymousVolumes.isDisposable(running)
+                        && state.tasks()
+                                .of(live.id())
+                                .values()
+                                .anyMatch(task -> task.shouldRun()
+                                        && Mounts.hasUnobservedData(wanted, state.spec(task.spec()), task)));
         var started = new StartedTasks(state, live, running, wanted);
         // A rollout restarts only the tasks that ended before it began, so these need a new one.
         boolean restarts = startsStoppedService(live) || endedTasks(live, wanted) > 0 || started.revives();

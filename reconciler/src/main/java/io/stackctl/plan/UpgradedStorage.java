@@ -17,6 +17,7 @@ import io.stackctl.mount.Mounts;
 import io.stackctl.release.Release;
 import io.stackctl.rollout.Migrations;
 import io.stackctl.rollout.SlotHealth;
+import io.stackctl.schedule.SlotTasks;
 import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.Rollout;
 import io.stackctl.spec.RunOnce;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Finds the data that a release's new images may have upgraded, and that the old images could then refuse or damage. */
@@ -123,7 +125,10 @@ public final class UpgradedStorage {
                         && !hasSameImage(state.spec(task.spec()), earlier)
                         && mayHaveStarted(task))
                 .toList();
-        if (!reachesBack || (!started.isEmpty() && preDeployMayHaveWritten(live, mount))) {
+        if (!reachesBack
+                || (!started.isEmpty() && preDeployMayHaveWritten(live, mount))
+                || SlotTasks.all(state.tasks().of(live.id())).stream()
+                        .anyMatch(slot -> mayHaveDroppedWriter(slot, earlier, mount))) {
             return true;
         }
         List<Task> writers =
@@ -133,6 +138,19 @@ public final class UpgradedStorage {
             return false;
         }
         return !writers.isEmpty();
+    }
+
+    private boolean mayHaveDroppedWriter(SlotTasks slot, ServiceSpec earlier, Mount mount) {
+        int history = state.settings().taskHistory();
+        Predicate<Task> isOld = task -> hasSameImage(state.spec(task.spec()), earlier);
+        boolean isComplete = history < 0
+                || slot.tasks().size() < history
+                || slot.tasks().stream()
+                        .anyMatch(task -> (isOld.test(task) && !task.alive())
+                                || (mount.place() == Mount.Place.PROJECT && mount.isOriginalFor(task)));
+        return !isComplete
+                && (slot.tasks().stream().anyMatch(task -> !isOld.test(task) && mayHaveStarted(task))
+                        || slot.tasks().stream().noneMatch(task -> isOld.test(task) || task.phase() == Phase.REJECTED));
     }
 
     /** The command runs the new image on the service's named volumes and host paths, in a service of its own. */

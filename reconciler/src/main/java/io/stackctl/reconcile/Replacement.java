@@ -80,6 +80,7 @@ final class Replacement {
                 // No task starts beside a leased one, even if the update removes the lease.
                 && draft.spec(old).timings().lease().isEmpty()
                 && !hasAnonymousData(draft.spec(service), draft.spec(old), old)
+                && !Mounts.hasUnobservedData(spec, draft.spec(old), old)
                 && !SlotUpdates.keepsSingleWriter(service, draft.spec(service), draft.spec(old), old.slot())
                 // A new volume takes over the old task's writable copy of uploaded files, so that task must have
                 // stopped.

@@ -13,7 +13,6 @@ import io.stackctl.cluster.reason.Advice;
 import io.stackctl.mount.HostData;
 import io.stackctl.mount.Mount;
 import io.stackctl.mount.Mounts;
-import io.stackctl.schedule.Constraints;
 import io.stackctl.schedule.SlotTasks;
 import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.Namespace;
@@ -41,7 +40,7 @@ final class SlotHomes {
     Optional<NodeId> requiredNode(Service service, SlotTasks slotTasks, Task task) {
         ServiceSpec spec = draft.spec(task);
         Optional<NodeId> ofVolumes = draft.volumes().onlyNode(draft.state(), spec, task.slot());
-        return ofVolumes.isPresent() || draft.volumes().isGrouped(draft.state(), draft.spec(service))
+        return ofVolumes.isPresent()
                 ? ofVolumes
                 : of(draft.spec(service), slotTasks, task)
                         .filter(home -> home.reasonToStay().isPresent())
@@ -53,10 +52,20 @@ final class SlotHomes {
         if (!(task.slot() instanceof Slot.Replica(int slot))) {
             return Optional.empty();
         }
-        return hostData(spec, slot, slotTasks).or(() -> anonymousVolumes(spec, slot, slotTasks, task));
+        return hostData(spec, slot, slotTasks)
+                .or(() -> anonymousVolumes(spec, slot, slotTasks, task))
+                .or(() -> unobservedData(spec, slotTasks));
     }
 
-    /** Removing the node, or excluding it with a constraint, gives the files up. */
+    private Optional<Home> unobservedData(ServiceSpec spec, SlotTasks slotTasks) {
+        return slotTasks.tasks().reversed().stream()
+                .filter(Task::hasRun)
+                .findFirst()
+                .filter(last -> Mounts.hasUnobservedData(spec, draft.spec(last), last))
+                .flatMap(Task::node)
+                .map(node -> new Home(node, Optional.empty()));
+    }
+
     private Optional<Home> hostData(ServiceSpec spec, int slot, SlotTasks slotTasks) {
         if (spec.container().mounts().isEmpty() || Mounts.of(spec).stream().noneMatch(Mount::isHostData)) {
             return Optional.empty();
@@ -64,19 +73,14 @@ final class SlotHomes {
         List<Location> own = VolumeMount.isOneOff(spec)
                 ? List.of()
                 : HostData.inUse(draft.state(), spec, slotTasks.slot(), slotTasks.tasks());
-        for (Location files : own.isEmpty() ? inherited(spec, slot) : own) {
-            Optional<Node> node = draft.state()
-                    .nodes()
-                    .get(files.node())
-                    .filter(Constraints.all(spec.placement().constraints()));
-            if (node.isPresent()) {
-                return Optional.of(new Home(
+        return HostData.holding(draft.state(), spec, own.isEmpty() ? inherited(spec, slot) : own)
+                .map(files -> new Home(
                         files.node(),
-                        Optional.of(waitFor(spec, files.storage(), node.get()))
-                                .filter(_ -> draft.state().settings().waitsForVolumes())));
-            }
-        }
-        return Optional.empty();
+                        draft.state()
+                                .nodes()
+                                .get(files.node())
+                                .filter(_ -> draft.state().settings().waitsForVolumes())
+                                .map(node -> waitFor(spec, files.storage(), node))));
     }
 
     /** A one-off command uses the files of its service's first replica, and a renamed service those of its former name. */

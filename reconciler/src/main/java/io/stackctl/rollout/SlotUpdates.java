@@ -27,7 +27,7 @@ public final class SlotUpdates {
     /** Whether the task must be replaced to match the spec. The rule follows Docker's test for stale tasks. */
     public static boolean isOutdated(ClusterState state, ServiceSpec desired, Task task) {
         ServiceSpec actual = state.spec(task.spec());
-        if (!desired.keepsTasksOf(actual)) {
+        if (!desired.keepsTasksOf(actual) || Mounts.hasUnobservedData(desired, actual, task)) {
             return true;
         }
         if (task.node().isEmpty()) {

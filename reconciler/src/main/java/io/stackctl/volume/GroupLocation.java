@@ -5,6 +5,9 @@ import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
+import io.stackctl.mount.HostData;
+import io.stackctl.mount.Mount;
+import io.stackctl.mount.Mounts;
 import io.stackctl.schedule.Constraints;
 import io.stackctl.schedule.SlotTasks;
 import io.stackctl.schedule.Slots;
@@ -161,7 +164,10 @@ final class GroupLocation {
                 }
             }
         }
-        // A task's current node pins the group only if no volume does. Once its volumes have moved, a task follows
+        if (pins.isEmpty()) {
+            pins.addAll(hostData(member));
+        }
+        // A task's current node pins the group only if no data does. Once its volumes have moved, a task follows
         // them, even if it leaves devices or other data behind.
         if (pins.isEmpty()) {
             var allowed = Constraints.all(spec.placement().constraints());
@@ -173,6 +179,28 @@ final class GroupLocation {
                             pins.add(new NodePin(member.name(), new TreeSet<>(List.of(node.id())), Optional.empty())));
         }
         return pins.stream();
+    }
+
+    private List<NodePin> hostData(Member member) {
+        ServiceSpec spec = member.spec();
+        if (!state.settings().waitsForVolumes()
+                || VolumeMount.isOneOff(spec)
+                || Mounts.of(spec).stream().noneMatch(Mount::isHostData)) {
+            return List.of();
+        }
+        List<SlotTasks> places = places(member);
+        return slots(member).stream()
+                .map(slot -> HostData.inUse(
+                        state,
+                        spec,
+                        slot,
+                        places.stream()
+                                .filter(place -> place.slot().equals(slot))
+                                .flatMap(place -> place.tasks().stream())
+                                .toList()))
+                .flatMap(locations -> HostData.holding(state, spec, locations).stream())
+                .map(files -> new NodePin(member.name(), new TreeSet<>(List.of(files.node())), Optional.empty()))
+                .toList();
     }
 
     private List<Slot> slots(Member member) {

@@ -126,7 +126,7 @@ public final class VolumeScheduler {
         return place(state, loads, key, slot, Optional.empty());
     }
 
-    /** The slot's recorded volumes and its group take precedence over {@code home}. */
+    /** The slot's recorded volumes take precedence over {@code home}, and its group over a home that it only prefers. */
     public Decision place(ClusterState state, NodeLoads loads, SpecKey key, Slot slot, Optional<Home> home) {
         var spec = state.spec(key);
         var allowed = allowed(state, spec, slot);
@@ -138,7 +138,9 @@ public final class VolumeScheduler {
         }
         var group = groups.of(state, currentSpec(state, key));
         var groupNodes = group.map(located -> groups.nodes(state, loads, located))
-                .flatMap(nodes -> allowedByVolumes(nodes, allowed));
+                .flatMap(nodes -> allowedByVolumes(nodes, allowed))
+                .filter(_ -> allowed instanceof VolumeAffinity.Nodes.Only
+                        || home.flatMap(Home::reasonToStay).isEmpty());
         if (groupNodes.isPresent()) {
             Predicate<NodeId> suits = id -> groupNodes.get().contains(id) && !hasWrongCopy(state, spec, slot, id);
             var chosen = home.flatMap(preferred -> Scheduler.placeOne(loads, key, suits.and(preferred.node()::equals)))

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Feature;
+import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Phase;
@@ -28,6 +29,7 @@ import io.stackctl.spec.Restart;
 import io.stackctl.spec.Rollout;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.StackSpec;
+import io.stackctl.spec.project.Colocation;
 import io.stackctl.volume.VolumeMount;
 import java.time.Duration;
 import java.time.Instant;
@@ -36,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,7 +49,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PlainStackDataTest {
     private static final String DATA = "demo_db.1.data";
     private static final String RENEWED = "demo_db.1-r0123456789ab.data";
-    private static final String ENGINE_NAME = "ab".repeat(32);
+    private static final String ENGINE_NAME = "abababababababababababababababababababababababababababababababab";
     private static final NodeId HOME = new NodeId("node-a");
     private static final NodeId OTHER = new NodeId("node-b");
 
@@ -173,6 +176,96 @@ class PlainStackDataTest {
         ServiceSpec db = Specs.mounts(db(1), new MountSpec.Bind("/srv/db", "/data", false, Optional.empty(), false));
         run(db, "/srv/db", true);
         assertThat(nodeAfterDrain()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aGroupStaysWithTheHostDirectoryOfAMember(boolean drained) {
+        deploys.deploy(Specs.stack("demo", beside(bound(db(1)), "side"), beside(other("side"), "db")));
+        deploys.settle();
+        report(tasksOf("demo_db").findFirst().orElseThrow(), "/srv/db", true);
+        tasks().forEach(task -> deploys.change(new Change.PutTask(task.serving(Serving.PENDING))));
+        Node home = deploys.state().nodes().get(HOME).orElseThrow();
+
+        deploys.change(new Change.PutNode(
+                drained
+                        ? home.with(Node.Availability.DRAIN, now)
+                        : home.with(new Node.NodeStatus(Node.State.DOWN, "", "10.0.0.1"), now)));
+        tick();
+        now = now.plus(Duration.ofHours(1));
+        tick();
+
+        assertThat(tasks()).noneMatch(task -> task.node().equals(Optional.of(OTHER)));
+        assertThat(tasksOf("demo_db").flatMap(task -> task.volumeWait().stream()))
+                .singleElement()
+                .asString()
+                .contains("/srv/db on node-a");
+    }
+
+    @Test
+    void aReplicaStaysWithItsHostDirectoryIfItMountsTheParent() {
+        run(bound(db(1)), "/srv/db", true);
+        assertThat(nodeAfterOutage()).isEmpty();
+
+        deploys.deploy(stack(Specs.mounts(db(1), new MountSpec.Bind("/srv", "/data", false, Optional.empty(), false))));
+        tick();
+
+        assertThat(newest().node()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"node-a", "node-b"})
+    void aVolumeThatWouldTakeAReplicaFromItsHostDirectoryIsAHazard(String node) {
+        run(bound(db(1)), "/srv/db", true);
+        deploys.change(
+                new Change.PutVolume(LocalVolume.named("media").with(new NodeId(node), LocalVolume.Copy.CURRENT)));
+        var media = new MountSpec.Volume(
+                Optional.of("media"), "/media", false, false, Optional.empty(), Immutable.emptyMap(), Optional.empty());
+        ServiceSpec both = Specs.mounts(db(1), bound(db(1)).container().mounts().getFirst(), media);
+
+        assertThat(HazardText.tokens(
+                        deploys.accepted(stack(both), Deploys.PLAIN).hazards()))
+                .isEqualTo(node.equals(HOME.value()) ? List.of() : List.of("detach:/srv/db"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"/srv/db, false", "/srv/bd, true"})
+    void aRenamedServiceMustKeepItsHostDirectory(String source, boolean hazardous) {
+        run(bound(db(1)), "/srv/db", true);
+        ServiceSpec renamed = Specs.mounts(
+                Specs.image(other("postgres"), "db:1"),
+                new MountSpec.Bind(source, "/data", false, Optional.empty(), false));
+
+        assertThat(HazardText.tokens(
+                        deploys.accepted(stack(renamed), Deploys.PRUNE).hazards()))
+                .isEqualTo(hazardous ? List.of("detach:/srv/db") : List.of());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {ENGINE_NAME, "/srv/db"})
+    void removingTheLabelReplacesTheUnobservedTaskOnItsNode(String storage) {
+        ServiceSpec db = startingFirst(storage.startsWith("/") ? bound(db(1)) : db(1));
+        run(disposable(db), storage, false);
+        Task old = newest();
+
+        deploys.deploy(stack(db));
+        tick();
+
+        assertThat(newest().after()).contains(old.id());
+        assertThat(newest().node()).contains(HOME);
+    }
+
+    private static ServiceSpec beside(ServiceSpec spec, String peer) {
+        return Colocation.withPeers(spec.withContainer(spec.container().withLabels(spec.labels())), List.of(peer));
+    }
+
+    private static ServiceSpec other(String name) {
+        return Specs.service("demo_" + name).withMode(new Mode.Replicated(1)).withLabels(db(1).labels());
+    }
+
+    private Stream<Task> tasksOf(String service) {
+        return tasks().stream()
+                .filter(task -> deploys.state().spec(task.spec()).name().equals(service));
     }
 
     @Test

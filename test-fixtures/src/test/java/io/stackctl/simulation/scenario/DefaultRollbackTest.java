@@ -3,6 +3,7 @@ package io.stackctl.simulation.scenario;
 import static io.stackctl.simulation.scenario.ReleaseSteps.file;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stackctl.cluster.Change;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.StackRevision;
@@ -83,7 +84,7 @@ class DefaultRollbackTest {
         assertThat(deploy(db("good:2"), unset("web broken:11" + AFTER_DB))).isInstanceOf(Verdict.RolledBack.class);
         assertThat(serving("a_web")).containsExactly("good:10");
         assertThat(revision().message())
-                .contains("a_db is not rolled back", "volume a_data", "failure_action: rollback", "--to 1 a");
+                .contains("a_db is not rolled back", "volume a_data", "x-concurrent: true", "--to 1 a");
 
         steps.accepted(ROLLBACK);
         steps.outcome();
@@ -121,6 +122,17 @@ class DefaultRollbackTest {
 
         assertThat(deploy(unset("db " + release))).isInstanceOf(Verdict.RolledBack.class);
         assertThat(serving("a_db")).containsExactly("good:1");
+    }
+
+    @Test
+    void aWriterThatHasLeftTheHistoryOfItsReplicaStillCounts() {
+        world.leader.request(new Change.PutSettings(world.state.settings().withTaskHistory(1)));
+        String db = "db %s replicas=2 volume=data default-action";
+        deploy(db.formatted("good:1"));
+
+        assertThat(deploy(db.formatted("broken:2"))).isInstanceOf(Verdict.Failed.class);
+
+        assertThat(image("a_db")).isEqualTo("broken:2");
     }
 
     @Test

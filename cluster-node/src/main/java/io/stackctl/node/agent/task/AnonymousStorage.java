@@ -141,7 +141,10 @@ final class AnonymousStorage {
         return withName.apply(mount.noCopy() || wouldMix);
     }
 
-    /** The path at which a running task has data that this task must not share. The managers then replace this task. */
+    /**
+     * The path at which a running task has data that this task must not share, so that the managers replace this task, or at which
+     * two other tasks overlap.
+     */
     Optional<String> pathInUse(TaskAssignment task, ContainerState container) throws RuntimeFailure {
         Optional<SlotVolumes> kept =
                 container.anonymousVolumes().isEmpty() ? Optional.empty() : SlotVolumes.of(context, task);
@@ -151,6 +154,9 @@ final class AnonymousStorage {
                     List<ContainerState> running = slot.running();
                     for (String path : container.anonymousVolumes().keySet()) {
                         String name = currentVolume(slot, task, running, path);
+                        if (hasOverlapOfOthers(slot, task, running, path, name)) {
+                            return Optional.of(path);
+                        }
                         boolean shared = SystemPaths.isTemporary(path)
                                 || (ConcurrentMounts.includes(task.spec(), path) && !SlotVolumeNames.isFormer(name));
                         if (!shared
@@ -165,6 +171,29 @@ final class AnonymousStorage {
                 });
     }
 
+    /** Ends the overlaps of tasks that no longer run. A remaining one may yet swap the volume's directory. */
+    private static boolean hasOverlapOfOthers(
+            SlotVolumes slot, TaskAssignment task, List<ContainerState> running, String path, String name)
+            throws RuntimeFailure, IOException {
+        VolumeDirectory volume = slot.directory(name).orElse(null);
+        if (volume == null || SlotVolumeNames.isFormer(name)) {
+            return false;
+        }
+        endOverlapsOfOthers(slot, task, running, path, volume);
+        return Aside.of(volume).stream()
+                .anyMatch(aside -> !aside.successor().equals(task.key().task().value()));
+    }
+
+    private static void endOverlapsOfOthers(
+            SlotVolumes slot, TaskAssignment task, List<ContainerState> running, String path, VolumeDirectory volume)
+            throws RuntimeFailure, IOException {
+        slot.endOverlaps(
+                volume,
+                path,
+                other -> !other.equals(task.key().task().value())
+                        && running.stream().map(SlotVolumes::taskOf).noneMatch(other::equals));
+    }
+
     /** Returns false if the container must be created again, so that the engine fills a volume that is now empty. */
     boolean beforeStart(TaskAssignment task, ContainerState container) throws RuntimeFailure {
         Optional<SlotVolumes> kept =
@@ -175,7 +204,6 @@ final class AnonymousStorage {
                     List<ContainerState> running = containers.stream()
                             .filter(other -> other.condition() == Condition.RUNNING)
                             .toList();
-                    String own = task.key().task().value();
                     boolean ready = true;
                     for (var mount : container.anonymousVolumes().entrySet()) {
                         String path = mount.getKey();
@@ -183,13 +211,7 @@ final class AnonymousStorage {
                                 ? Optional.empty()
                                 : slot.directory(mount.getValue());
                         if (volume.isPresent()) {
-                            slot.endOverlaps(
-                                    volume.get(),
-                                    path,
-                                    other -> !other.equals(own)
-                                            && running.stream()
-                                                    .map(SlotVolumes::taskOf)
-                                                    .noneMatch(other::equals));
+                            endOverlapsOfOthers(slot, task, running, path, volume.get());
                             if (running.isEmpty()) {
                                 takeOverFormerVolume(slot, task, containers, path);
                             }
@@ -241,9 +263,14 @@ final class AnonymousStorage {
         if (origin.hasData(volume.path())) {
             return false;
         }
-        Optional<FileSet> wanted = imageOf(task, path, origin).files();
-        boolean outdated =
-                wanted.isPresent() && !origin.unwrittenFiles(volume.path()).equals(wanted) && refilled.add(path);
+        VolumeOrigin.Image image = imageOf(task, path, origin);
+        // Images with the same files can differ in their directories, owners and modes.
+        boolean ofOtherImage = user.isEmpty()
+                && origin.last().filter(last -> !last.id().equals(image.id())).isPresent()
+                && !volume.isEmpty();
+        boolean outdated = image.files().isPresent()
+                && (ofOtherImage || !origin.unwrittenFiles(volume.path()).equals(image.files()))
+                && refilled.add(path);
         boolean shared = SystemPaths.isTemporary(path) || ConcurrentMounts.includes(task.spec(), path);
         if (!outdated && (user.isEmpty() || shared)) {
             return false;
@@ -341,9 +368,10 @@ final class AnonymousStorage {
                     if (!awaitsSuccessor
                             && others.stream()
                                     .noneMatch(other -> other.anonymousVolumes().containsValue(mount.getValue()))) {
-                        boolean inUse = others.stream().anyMatch(other -> other.condition() == Condition.RUNNING);
+                        boolean superseded = others.stream().anyMatch(other -> other.condition() == Condition.RUNNING)
+                                || hasLaterFormerVolume(containers, task, path, mount.getValue());
                         new FormerVolumes(slot, images)
-                                .takeOver(task, image, generation, path, mount.getValue(), inUse)
+                                .takeOver(task, image, generation, path, mount.getValue(), superseded)
                                 .ifPresent(name -> moved.put(path, name));
                     }
                     continue;
@@ -366,6 +394,35 @@ final class AnonymousStorage {
             }
             return moved;
         });
+    }
+
+    /** Whether a container that ended after the task's had another former volume, which is then the replica's current one. */
+    private static boolean hasLaterFormerVolume(
+            List<ContainerState> containers, String task, String path, String name) {
+        return containers.stream().map(SlotVolumes::taskOf).anyMatch(task::equals)
+                && containers.stream()
+                        .takeWhile(other -> !SlotVolumes.taskOf(other).equals(task))
+                        .filter(SlotVolumes::hasEnded)
+                        .map(other -> other.anonymousVolumes().getOrDefault(path, ""))
+                        .filter(SlotVolumeNames::isFormer)
+                        .findFirst()
+                        .filter(later -> !later.equals(name))
+                        .isPresent();
+    }
+
+    /** Those of a task's anonymous volumes that have data, by path. */
+    SortedMap<String, String> withData(TaskAssignment task, Map<String, String> volumes) throws RuntimeFailure {
+        Optional<SlotVolumes> kept = volumes.isEmpty() ? Optional.empty() : SlotVolumes.of(context, task);
+        var found = new TreeMap<String, String>();
+        for (var mount : volumes.entrySet()) {
+            if (kept.isPresent()
+                    && !SystemPaths.isTemporary(mount.getKey())
+                    && !SlotVolumeNames.isFormer(mount.getValue())
+                    && locked(kept.get(), slot -> slot.hasData(mount.getValue()))) {
+                found.put(mount.getKey(), mount.getValue());
+            }
+        }
+        return found;
     }
 
     /** Removes the task's container, but keeps what a plain service's task has written to its anonymous volumes. */

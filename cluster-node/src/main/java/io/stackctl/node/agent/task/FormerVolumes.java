@@ -27,12 +27,12 @@ import java.util.stream.Stream;
  */
 record FormerVolumes(SlotVolumes slot, ImageContents images) {
     /**
-     * Moves the data of an ended task to the replica's volume, or, if that has other data or is in use, out of the container's
+     * Moves the data of an ended task to the replica's volume, or, if that has other data or is another task's, out of the container's
      * reach. Returns the volume that has the data afterward; empty if there is no data.
      *
-     * @param inUse whether another task may be running on the replica's volume
+     * @param superseded whether the replica's volume belongs to a task that runs, or that has ended later
      */
-    Optional<String> takeOver(String task, String image, int generation, String path, String name, boolean inUse)
+    Optional<String> takeOver(String task, String image, int generation, String path, String name, boolean superseded)
             throws RuntimeFailure, IOException {
         VolumeDirectory source =
                 slot.directory(name).filter(found -> !found.isGivenUp()).orElse(null);
@@ -46,7 +46,7 @@ record FormerVolumes(SlotVolumes slot, ImageContents images) {
             return Optional.empty();
         }
         String lasting = slot.names().data(generation, path);
-        if (!inUse && slot.mayUse(lasting) && !slot.hasData(lasting)) {
+        if (!superseded && slot.mayUse(lasting) && !slot.hasData(lasting)) {
             VolumeDirectory target = slot.ensure(lasting);
             Aside.create(target, Aside.NOBODY, task);
             slot.endOverlaps(target, path, _ -> false);

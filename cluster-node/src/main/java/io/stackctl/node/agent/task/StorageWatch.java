@@ -21,6 +21,7 @@ import io.stackctl.wire.retry.Deadline;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -83,6 +84,8 @@ final class StorageWatch {
                     .filter(StorageWatch::changesMatter)
                     .forEach(mount -> unwritten.put(mount.target(), Unwritten.SO_FAR));
         }
+        // An earlier run of the daemon may have found these.
+        status.writtenStorage().forEach((path, storage) -> written.putIfAbsent(path, storage));
         return status.withWrittenStorage(written).withUnwritten(unwritten);
     }
 
@@ -127,11 +130,15 @@ final class StorageWatch {
         return mount.writesData() && !mount.concurrent() && mount.place() != Mount.Place.REMOTE;
     }
 
-    private void watch(TaskAssignment task, ContainerState started, Mount mount) throws RuntimeFailure {
-        if (mount.place() == Mount.Place.HOST
+    private static boolean isHostPath(Mount mount) {
+        return mount.place() == Mount.Place.HOST
                 && mount.writesData()
-                && mount.source().startsWith("/")) {
-            watchHostPath(task, started, mount);
+                && mount.source().startsWith("/");
+    }
+
+    private void watch(TaskAssignment task, ContainerState started, Mount mount) throws RuntimeFailure {
+        if (isHostPath(mount)) {
+            watchHostPath(task, started.startedAt(), mount);
         } else if (mount.place() == Mount.Place.PROJECT
                 || (mount.writesData()
                         && (mount.place() == Mount.Place.ANONYMOUS || mount.place() == Mount.Place.VOLUME))) {
@@ -181,7 +188,7 @@ final class StorageWatch {
     }
 
     /** A directory is data once it has a file. A single file is there before any task, so it is data once it changes. */
-    private void watchHostPath(TaskAssignment task, ContainerState started, Mount mount) throws RuntimeFailure {
+    private void watchHostPath(TaskAssignment task, Optional<Instant> startedAt, Mount mount) throws RuntimeFailure {
         boolean compares = mount.isHostData()
                 && !VolumeMount.isOneOff(task.spec())
                 && !AnonymousVolumes.isOneOffStandalone(task.spec());
@@ -192,9 +199,11 @@ final class StorageWatch {
                 return;
             }
             Set<String> mountPoints = MountPoints.below(task, mount.target());
-            Instant first = start.or(started::startedAt).orElse(Instant.MIN);
+            Instant first = start.or(() -> startedAt).orElse(Instant.MIN);
             WatchedMount.Comparison comparison = isFile
-                    ? file -> Files.getLastModifiedTime(file).toInstant().isAfter(first)
+                    ? file -> ((FileTime) Files.getAttribute(file, "unix:ctime"))
+                                    .toInstant()
+                                    .isAfter(first)
                             ? MountContents.WRITTEN
                             : MountContents.EMPTY
                     : directory -> contents(new VolumeOrigin(Optional.empty(), List.of(), mountPoints), directory);
@@ -298,6 +307,9 @@ final class StorageWatch {
                 // A container that the engine could not start may have had hooks.
                 begin(task, container.get());
             }
+            if (!begun && status.runningSince().isPresent()) {
+                examineUnwatched(task, status);
+            }
             for (WatchedMount mount : watched.values()) {
                 if (!changesAreDated() || !stopped) {
                     mount.stopWatchingChanges();
@@ -320,6 +332,16 @@ final class StorageWatch {
             ended = true;
             close();
         }
+    }
+
+    /** For a task that ran under an earlier run of the daemon, and whose container may be gone. */
+    private void examineUnwatched(TaskAssignment task, Status status) throws RuntimeFailure {
+        for (Mount mount : Mounts.of(task.spec())) {
+            if (isHostPath(mount)) {
+                watchHostPath(task, status.runningSince(), mount);
+            }
+        }
+        written.putAll(anonymous.withData(task, status.anonymousVolumes()));
     }
 
     void close() {

@@ -4,7 +4,6 @@ import io.stackctl.node.agent.volume.SyncJournal.Version;
 import io.stackctl.spec.archive.ArchiveEntry;
 import io.stackctl.spec.archive.ArchiveLimits;
 import io.stackctl.spec.archive.Manifest;
-import io.stackctl.wire.ArchiveCodec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,9 +14,6 @@ import java.util.Optional;
  * sent to the cluster) into the volume that replaces the copy.
  */
 public final class CopyImport {
-    /** What the volume of a single file has if the project sends no content. */
-    private static final ArchiveEntry EMPTY_FILE =
-            new ArchiveEntry.Regular(ArchiveEntry.ROOT, 0, 0, ArchiveCodec.digest(new byte[0]));
 
     private final VolumeWriter volume;
     private final Version uploaded;
@@ -123,7 +119,7 @@ public final class CopyImport {
             }
             var original = uploaded.entryAt(entry.path()).filter(old -> !(old instanceof ArchiveEntry.Directory));
             boolean canUseOriginalName = !VolumeWriter.exists(directory, name)
-                    || (entry.path().equals(ArchiveEntry.ROOT) && directory.hasMatchingEntry(name, EMPTY_FILE))
+                    || (entry.path().equals(ArchiveEntry.ROOT) && isBeginningOf(source, directory, name))
                     || (original.isPresent() && directory.hasMatchingEntry(name, original.get()));
             if (canUseOriginalName && entry.path().equals(ArchiveEntry.ROOT) && overwrite(directory, name, source)) {
                 return;
@@ -134,6 +130,20 @@ public final class CopyImport {
                     source.owner(),
                     source.mode(),
                     content);
+        }
+    }
+
+    /** True for the empty file of a new volume, and for what an interrupted {@link #overwrite} has left. */
+    private static boolean isBeginningOf(PinnedFile source, PinnedFile directory, String name) throws IOException {
+        Optional<PinnedFile> found = directory.child(name);
+        if (found.isEmpty()) {
+            return false;
+        }
+        try (var file = found.get()) {
+            return file.isRegular()
+                    && (Files.size(file.path()) == 0
+                            || (source.isRegular()
+                                    && Files.mismatch(file.path(), source.path()) == Files.size(file.path())));
         }
     }
 

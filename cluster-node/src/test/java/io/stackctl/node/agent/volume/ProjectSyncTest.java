@@ -256,6 +256,18 @@ class ProjectSyncTest {
     }
 
     @Test
+    void anInterruptedImportOfAFileIsCompleted() throws Exception {
+        Files.writeString(volume.resolve("settings"), "ta");
+        Path copy = Files.writeString(root.resolve("upload"), "task");
+
+        try (var pinned = PinnedFile.of(volume)) {
+            CopyImport.apply(new VolumeWriter(pinned), copy, Optional.empty(), Optional.of("settings"));
+        }
+
+        assertThat(volume.resolve("settings")).hasContent("task");
+    }
+
+    @Test
     void anImportedFileReachesTheTasksThatHaveMountedItAlready() throws Exception {
         Path file = Files.createFile(volume.resolve("settings"));
         Path mounted = Files.createLink(root.resolve("mounted"), file);

@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
             "  stackctl stop demo_worker demo_mail",
             "",
             "Replica counts are remembered: stackctl start starts the tasks again, and so does a deploy if the whole stack is stopped.",
-            "The containers are removed. A stack's services keep their anonymous volumes.",
+            "A project keeps its containers; others are removed. A stack's services keep their anonymous volumes.",
             "Networks, secrets, configs, named volumes and published ports are kept."
         })
 public final class StopCommand implements Callable<Integer>, ProjectCommand {

@@ -89,6 +89,74 @@ class SlotVolumesTest {
     }
 
     @Test
+    void aThirdTaskWaitsUntilTheOverlapOfTwoOthersHasEnded() throws IOException {
+        run(task("a"), DATA, LASTING);
+        run(task("b"), DATA, LASTING);
+        bench.engine.giveAnonymousVolumes("c", Map.of(DATA, LASTING));
+        tasks.add(task("c"));
+        assign();
+        bench.awaitMessage("c", "still uses the data at /data");
+
+        fail("b");
+        bench.await("c", Phase.RUNNING);
+        Files.writeString(mountedBy("c").resolve("rows"), "rows");
+        fail("a");
+
+        assertThat(volumes.read(LASTING)).isEqualTo("rows");
+    }
+
+    @Test
+    void theVolumeOfAnEarlierReleaseDoesNotTakeTheLastingName() throws Exception {
+        String earlier = NAMES.renewed("0".repeat(SlotVolumeNames.RELEASE_DIGITS), DATA);
+        String later = NAMES.renewed("1".repeat(SlotVolumeNames.RELEASE_DIGITS), DATA);
+        run(task("a"), DATA, earlier);
+        fail("a");
+        run(task("b"), DATA, later);
+        bench.worker.close();
+        volumes.write(earlier, "stale");
+        volumes.write(later, "rows");
+        bench.engine.exit("b", 1);
+
+        for (AssignmentBuilder builder : tasks) {
+            TaskAssignment task = builder.build();
+            var _ = new AnonymousStorage(bench.context())
+                    .afterEnd(task, Map.of(DATA, builder == tasks.getFirst() ? earlier : later), Optional.empty());
+        }
+
+        assertThat(volumes.read(LASTING)).isEqualTo("rows");
+        assertThat(volumes.read(earlier)).isEqualTo("stale");
+    }
+
+    @Test
+    void aRestartedDaemonStillReportsWhatAnEndedTaskHasWritten() throws IOException {
+        run(task("a"), DATA, LASTING);
+        volumes.write(LASTING, "saved at exit");
+        TaskAssignment task = tasks.getFirst().build();
+        Status ended = fail("a");
+
+        for (Status saved : List.of(ended, ended.withWrittenStorage(Immutable.emptyMap()))) {
+            var watch = new StorageWatch(bench.context(), new AnonymousStorage(bench.context()));
+            watch.end(task, saved);
+            assertThat(watch.describe(task, saved).writtenStorage()).containsEntry(DATA, LASTING);
+        }
+    }
+
+    @Test
+    void anotherImageGetsAnUnwrittenVolumeWithoutTheOldDirectories() throws IOException {
+        // The fake engine cannot examine an image, and with nocopy it need not.
+        var mount = new MountSpec.Volume(
+                Optional.empty(), DATA, false, true, Optional.empty(), Immutable.emptyMap(), Optional.empty());
+        run(task("a").mount(mount), DATA, LASTING);
+        Files.createDirectory(lasting().path().resolve("of-the-old-image"));
+        fail("a");
+
+        bench.engine.addImage("app:2");
+        run(task("b").mount(mount).image("app:2"), DATA, LASTING);
+
+        assertThat(lasting().isEmpty()).isTrue();
+    }
+
+    @Test
     void anOverlapWithoutWritesLeavesNothing() throws IOException {
         run(task("a"), DATA, LASTING);
         run(task("b"), DATA, LASTING);
@@ -250,7 +318,8 @@ class SlotVolumesTest {
                 "dir | mkdir dir/empty | false",
                 "dir | echo 1 > dir/rows | true",
                 "file | cat file | false",
-                "file | echo 1 >> file | true"
+                "file | echo 1 >> file | true",
+                "file | echo 1 >> file; touch -d 2000-01-01 file | true"
             })
     void aHostPathIsDataOnceItHasBeenWritten(String name, String command, boolean written) throws Exception {
         Files.createDirectory(directory.resolve("dir"));
