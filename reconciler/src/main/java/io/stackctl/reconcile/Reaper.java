@@ -40,9 +40,6 @@ final class Reaper implements Stage {
             UnreferencedObjects.expireRequestResults(draft);
             ReleaseTransitions.run(draft);
         }
-        if (draft.sweeps() || !draft.state().stacks().equals(draft.before().stacks())) {
-            ReleaseTransitions.rollBackFailed(draft);
-        }
     }
 
     /** The report of a paused rollout advises this task's log, which the restarts would push out within a minute. */

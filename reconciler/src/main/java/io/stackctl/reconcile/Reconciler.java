@@ -44,9 +44,11 @@ public final class Reconciler {
             new Allocator(),
             new Starter(),
             new Placer(),
-            // The load balancers follow the decisions above. Deletion is last, because those stages read ended tasks.
+            // The load balancers follow the decisions above. Deletion follows, because those stages read ended tasks.
             new Router(),
-            new Reaper());
+            new Reaper(),
+            // The Reaper decides the releases, and a failed one is rolled back in the same transaction.
+            new FailedReleases());
 
     private Reconciler() {}
 

@@ -40,7 +40,14 @@ final class SlotContainers {
 
     /** Whether a task of the service's current spec would start the container of {@code old}, which must then stop first. */
     boolean isContinued(Task old) {
-        return !old.moving() && suits(old, service.spec());
+        return !old.moving()
+                && suits(old, service.spec())
+                && old.node()
+                        .flatMap(draft.state().nodes()::get)
+                        .filter(node -> node.keepsTasks()
+                                && Constraints.match(
+                                        draft.spec(service).placement().constraints(), node))
+                        .isPresent();
     }
 
     /** The node that a replica prefers, because its container is there. */

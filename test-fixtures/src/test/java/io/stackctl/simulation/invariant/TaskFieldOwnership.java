@@ -14,6 +14,8 @@ import java.util.Set;
  */
 public final class TaskFieldOwnership implements Invariant {
     private static final Set<String> CREATE = Set.of(
+            "LateWrites",
+            "FailedReleases",
             "VolumeTransfers",
             "WriterHandover",
             "Evacuator",
@@ -23,6 +25,8 @@ public final class TaskFieldOwnership implements Invariant {
             "Updater",
             "NamespaceJoins");
     private static final Set<String> END = Set.of(
+            "LateWrites",
+            "FailedReleases",
             "VolumeTransfers",
             "WriterHandover",
             "Evacuator",
@@ -34,6 +38,8 @@ public final class TaskFieldOwnership implements Invariant {
             "Starter",
             "Router");
     private static final Set<String> ROUTE = Set.of(
+            "LateWrites",
+            "FailedReleases",
             "VolumeTransfers",
             "WriterHandover",
             "Evacuator",
