@@ -2,7 +2,7 @@ package io.stackctl.backup;
 
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
-import io.stackctl.mount.HostData;
+import io.stackctl.mount.HostFiles;
 import io.stackctl.mount.Mount;
 import io.stackctl.mount.Mounts;
 import io.stackctl.spec.AnonymousVolumes;
@@ -129,7 +129,7 @@ record DataMount(
 
     private static boolean mayHoldData(ServiceSpec spec, MountSpec.Bind bind) {
         Mount mount = Mounts.of(spec, bind);
-        return bind.source().startsWith("/") && (mount.isStorage() || HostData.isDataDirectory(spec, mount));
+        return bind.source().startsWith("/") && (mount.isStorage() || HostFiles.isDataDirectory(spec, mount));
     }
 
     private static DataMount ofBind(ServiceSpec spec, MountSpec.Bind bind, Optional<PolicyLabel> label) {

@@ -4,12 +4,14 @@ import io.stackctl.cluster.Task;
 import io.stackctl.mount.Mount.Place;
 import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.ConcurrentMounts;
+import io.stackctl.spec.Immutable;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.SystemPaths;
 import io.stackctl.spec.archive.ArchiveConfigs;
 import io.stackctl.spec.project.SourceLabel;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 
@@ -41,7 +43,7 @@ public final class Mounts {
         var mounts = new ArrayList<>(known);
         for (String path : imagePaths) {
             if (known.stream().noneMatch(mount -> mount.target().equals(path))) {
-                mounts.add(of(spec, MountSpec.Volume.anonymous(path), Set.of()));
+                mounts.add(of(spec, MountSpec.Volume.anonymous(path), Collections.emptySortedSet()));
             }
         }
         return List.copyOf(mounts);
@@ -59,7 +61,7 @@ public final class Mounts {
 
     /** The paths in the container at which tasks may leave the files behind. */
     public static Set<String> disposableTargets(ServiceSpec spec) {
-        return Set.copyOf(
+        return Immutable.sorted(
                 of(spec).stream().filter(Mount::disposable).map(Mount::target).toList());
     }
 

@@ -3,11 +3,12 @@ package io.stackctl.plan;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.ReplicaFiles.Location;
 import io.stackctl.cluster.Service;
-import io.stackctl.mount.HostData;
+import io.stackctl.mount.HostFiles;
 import io.stackctl.mount.Mount;
 import io.stackctl.mount.Mounts;
 import io.stackctl.schedule.SlotTasks;
 import io.stackctl.spec.AnonymousVolumes;
+import io.stackctl.spec.Immutable;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.project.Colocation;
 import io.stackctl.volume.VolumeAffinity;
@@ -60,17 +61,18 @@ final class HostDataHazards {
     /** A replica follows its volumes, so one that it begins to mount must be on the node with its files. */
     private static Optional<String> moveOfDistantVolume(
             ClusterState state, Service live, Mount mount, ServiceSpec wanted) {
-        Set<String> known = Set.copyOf(
+        Set<String> known = Immutable.sorted(
                 VolumeMount.of(state.spec(live)).stream().map(VolumeMount::name).toList());
         if (VolumeMount.of(wanted).stream().map(VolumeMount::name).allMatch(known::contains)) {
             return Optional.empty();
         }
         var scheduler = new VolumeScheduler(state);
         for (SlotTasks slotTasks : SlotTasks.all(state.tasks().of(live.id()))) {
-            List<Location> files = HostData.inUse(state, state.spec(live), slotTasks.slot(), slotTasks.tasks()).stream()
-                    .filter(location -> location.storage().equals(mount.source()))
-                    .toList();
-            Location home = HostData.holding(state, wanted, HostData.mounted(wanted, files))
+            List<Location> files =
+                    HostFiles.inUse(state, state.spec(live), slotTasks.slot(), slotTasks.tasks()).stream()
+                            .filter(location -> location.storage().equals(mount.source()))
+                            .toList();
+            Location home = VolumeScheduler.holding(state, wanted, HostFiles.mounted(wanted, files))
                     .orElse(null);
             if (home != null
                     && scheduler.allowed(state, wanted, slotTasks.slot())
@@ -86,7 +88,7 @@ final class HostDataHazards {
     private static List<Mount> mountsWithData(ClusterState state, Service live) {
         ServiceSpec spec = state.spec(live);
         List<Mount> candidates = Mounts.of(spec).stream()
-                .filter(mount -> mount.isHostData() && !HostData.isDataDirectory(spec, mount))
+                .filter(mount -> mount.isHostData() && !HostFiles.isDataDirectory(spec, mount))
                 .toList();
         if (candidates.isEmpty()) {
             return List.of();

@@ -7,7 +7,7 @@ import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Service;
-import io.stackctl.mount.HostData;
+import io.stackctl.mount.HostFiles;
 import io.stackctl.schedule.SlotTasks;
 import io.stackctl.spec.AnonymousVolumes;
 import java.time.Instant;
@@ -66,7 +66,7 @@ public record LostDirectories(List<String> paths, List<Change> changes, List<Str
             ClusterState saved, Service service, BiPredicate<NodeId, String> isLost) {
         var lost = new TreeMap<String, Boolean>();
         for (SlotTasks slotTasks : SlotTasks.all(saved.tasks().of(service.id()))) {
-            HostData.inUse(saved, saved.spec(service), slotTasks.slot(), slotTasks.tasks())
+            HostFiles.inUse(saved, saved.spec(service), slotTasks.slot(), slotTasks.tasks())
                     .forEach(files -> lost.merge(
                             files.storage(), isLost.test(files.node(), files.storage()), Boolean::logicalAnd));
         }

@@ -7,7 +7,7 @@ import io.stackctl.cluster.OwningStack;
 import io.stackctl.cluster.ReplicaFiles;
 import io.stackctl.cluster.ReplicaFiles.Location;
 import io.stackctl.cluster.Service;
-import io.stackctl.mount.HostData;
+import io.stackctl.mount.HostFiles;
 import io.stackctl.schedule.Constraints;
 import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.ServiceSpec;
@@ -41,7 +41,7 @@ final class LeftDataProblems {
         return state.settings().waitsForVolumes()
                 && !AnonymousVolumes.isDisposable(spec)
                 && (!location.isHostPath()
-                        || (HostData.isMounted(spec, location)
+                        || (HostFiles.isMounted(spec, location)
                                 && state.nodes()
                                         .get(location.node())
                                         .filter(Constraints.all(spec.placement().constraints()))

@@ -13,7 +13,7 @@ import io.stackctl.cluster.ReplicaFiles.Location;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
-import io.stackctl.mount.HostData;
+import io.stackctl.mount.HostFiles;
 import io.stackctl.release.Release;
 import io.stackctl.schedule.Constraints;
 import io.stackctl.schedule.SlotTasks;
@@ -51,11 +51,11 @@ final class ReplicaFilesRecorder implements Stage {
         if (!(slotTasks.slot() instanceof Slot.Replica(int slot)) || !mayHaveFiles(draft, spec, slot, slotTasks)) {
             return;
         }
-        var locations = new ArrayList<>(HostData.all(draft.state(), spec, slot, slotTasks.tasks()));
+        var locations = new ArrayList<>(HostFiles.all(draft.state(), spec, slot, slotTasks.tasks()));
         var changes = new ArrayList<Change>();
         for (Task task : slotTasks.tasks()) {
             if (!task.alive() && !task.status().writtenStorage().isEmpty()) {
-                Optional<Task> successor = HostData.successorElsewhere(slotTasks.tasks(), task);
+                Optional<Task> successor = HostFiles.successorElsewhere(slotTasks.tasks(), task);
                 for (Location volume : unknownVolumes(draft, spec, task, successor)) {
                     locations.add(volume);
                     changes.add(new Change.PutVolume(
@@ -85,7 +85,7 @@ final class ReplicaFilesRecorder implements Stage {
             }
         }
         return !draft.state().replicaFiles().isEmpty()
-                && !HostData.recorded(draft.state(), spec.name(), slot).isEmpty();
+                && !HostFiles.recorded(draft.state(), spec.name(), slot).isEmpty();
     }
 
     /** The volumes in which the task has left data that nobody knew of when the replica went on without it. */
@@ -128,7 +128,7 @@ final class ReplicaFilesRecorder implements Stage {
     private static List<Change> store(TickDraft draft, String service, int slot, List<Location> wanted) {
         List<Location> locations =
                 wanted.stream().distinct().limit(MAX_LOCATIONS).toList();
-        List<Location> known = HostData.recorded(draft.state(), service, slot);
+        List<Location> known = HostFiles.recorded(draft.state(), service, slot);
         if (locations.equals(known)) {
             return List.of();
         }
@@ -184,7 +184,7 @@ final class ReplicaFilesRecorder implements Stage {
         }
         ServiceSpec spec = draft.spec(service.get());
 
-        return !HostData.isMounted(spec, location)
+        return !HostFiles.isMounted(spec, location)
                 || (location.leftBehind() && !Constraints.match(spec.placement().constraints(), node.get()));
     }
 }

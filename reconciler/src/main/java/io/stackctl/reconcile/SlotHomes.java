@@ -10,7 +10,7 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.Advice;
-import io.stackctl.mount.HostData;
+import io.stackctl.mount.HostFiles;
 import io.stackctl.mount.Mount;
 import io.stackctl.mount.Mounts;
 import io.stackctl.schedule.SlotTasks;
@@ -21,6 +21,7 @@ import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.SlotVolumeNames;
 import io.stackctl.storage.VolumeRemedies;
 import io.stackctl.volume.VolumeMount;
+import io.stackctl.volume.VolumeScheduler;
 import io.stackctl.volume.VolumeScheduler.Home;
 import java.util.Comparator;
 import java.util.List;
@@ -72,8 +73,8 @@ final class SlotHomes {
         }
         List<Location> own = VolumeMount.isOneOff(spec)
                 ? List.of()
-                : HostData.inUse(draft.state(), spec, slotTasks.slot(), slotTasks.tasks());
-        return HostData.holding(draft.state(), spec, own.isEmpty() ? inherited(spec, slot) : own)
+                : HostFiles.inUse(draft.state(), spec, slotTasks.slot(), slotTasks.tasks());
+        return VolumeScheduler.holding(draft.state(), spec, own.isEmpty() ? inherited(spec, slot) : own)
                 .map(files -> new Home(
                         files.node(),
                         draft.state()
@@ -87,7 +88,7 @@ final class SlotHomes {
     private List<Location> inherited(ServiceSpec spec, int slot) {
         Optional<String> source = RunOnce.source(spec);
         if (source.isPresent()) {
-            return HostData.mounted(spec, HostData.recorded(draft.state(), source.get(), 1));
+            return HostFiles.mounted(spec, HostFiles.recorded(draft.state(), source.get(), 1));
         }
         Optional<String> prefix = Namespace.of(spec).map(stack -> stack + "_");
         return prefix.stream()
@@ -97,7 +98,7 @@ final class SlotHomes {
                         .filter(files -> files.service().startsWith(start)))
                 .filter(files -> files.slot() == slot && !draft.volumes().isRetained(files.service()))
                 .sorted(Comparator.comparing(ReplicaFiles::at).reversed())
-                .flatMap(files -> HostData.mounted(spec, files.locations()).stream())
+                .flatMap(files -> HostFiles.mounted(spec, files.locations()).stream())
                 .toList();
     }
 

@@ -5,7 +5,7 @@ import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Limits;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
-import io.stackctl.mount.HostData;
+import io.stackctl.mount.HostFiles;
 import io.stackctl.schedule.SlotTasks;
 import io.stackctl.spec.AnonymousVolumeName;
 import io.stackctl.spec.AnonymousVolumes;
@@ -48,7 +48,7 @@ final class WrittenVolumeRecorder implements Stage {
         // VolumeLocator records only the slots that are in use, but the first report may be that of a task's removal.
         if (task.desired() == Desired.REMOVE
                 && task.node().isPresent()
-                && HostData.successorElsewhere(slotTasks.tasks(), task).isEmpty()) {
+                && HostFiles.successorElsewhere(slotTasks.tasks(), task).isEmpty()) {
             for (Change change : draft.volumes()
                     .records(
                             draft.state(),

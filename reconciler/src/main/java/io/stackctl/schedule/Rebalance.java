@@ -8,7 +8,7 @@ import io.stackctl.cluster.ReplicaFiles;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
-import io.stackctl.mount.HostData;
+import io.stackctl.mount.HostFiles;
 import io.stackctl.mount.Mount;
 import io.stackctl.mount.Mounts;
 import io.stackctl.spec.DataDirectory;
@@ -82,7 +82,7 @@ public final class Rebalance {
         return SlotTasks.all(state.tasks().of(service.id())).stream()
                 .filter(SlotTasks::isOccupied)
                 .flatMap(slotTasks ->
-                        HostData.inUse(state, state.spec(service), slotTasks.slot(), slotTasks.tasks()).stream())
+                        HostFiles.inUse(state, state.spec(service), slotTasks.slot(), slotTasks.tasks()).stream())
                 .map(ReplicaFiles.Location::storage)
                 .findFirst();
     }

@@ -5,7 +5,7 @@ import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
-import io.stackctl.mount.HostData;
+import io.stackctl.mount.HostFiles;
 import io.stackctl.mount.Mount;
 import io.stackctl.mount.Mounts;
 import io.stackctl.schedule.Constraints;
@@ -190,7 +190,7 @@ final class GroupLocation {
         }
         List<SlotTasks> places = places(member);
         return slots(member).stream()
-                .map(slot -> HostData.inUse(
+                .map(slot -> HostFiles.inUse(
                         state,
                         spec,
                         slot,
@@ -198,7 +198,7 @@ final class GroupLocation {
                                 .filter(place -> place.slot().equals(slot))
                                 .flatMap(place -> place.tasks().stream())
                                 .toList()))
-                .flatMap(locations -> HostData.holding(state, spec, locations).stream())
+                .flatMap(locations -> VolumeScheduler.holding(state, spec, locations).stream())
                 .map(files -> new NodePin(member.name(), new TreeSet<>(List.of(files.node())), Optional.empty()))
                 .toList();
     }

@@ -5,6 +5,7 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Limits;
 import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.ReplicaFiles.Location;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.SpecKey;
@@ -13,6 +14,7 @@ import io.stackctl.cluster.reason.Advice;
 import io.stackctl.cluster.reason.WaitReason;
 import io.stackctl.mount.Mount;
 import io.stackctl.mount.Mounts;
+import io.stackctl.schedule.Constraints;
 import io.stackctl.schedule.NodeLoads;
 import io.stackctl.schedule.Scheduler;
 import io.stackctl.spec.AnonymousVolumeName;
@@ -65,6 +67,16 @@ public final class VolumeScheduler {
     public VolumeScheduler(ClusterState state) {
         this.index = new VolumeIndex(state);
         this.groups = new GroupAffinity(index);
+    }
+
+    /** The first of the host paths that holds its replica. Removing a node, or excluding it with a constraint, gives its files up. */
+    public static Optional<Location> holding(ClusterState state, ServiceSpec spec, List<Location> locations) {
+        return locations.stream()
+                .filter(location -> state.nodes()
+                        .get(location.node())
+                        .filter(Constraints.all(spec.placement().constraints()))
+                        .isPresent())
+                .findFirst();
     }
 
     /** The service of that name, unless it is being removed. */

@@ -84,7 +84,7 @@ class UndoTest {
                 .contains(
                         "On failure: roll back web (the default)\n",
                         "On failure: pause api (failure_action)\n",
-                        "On failure: keep the new image of db once it has started");
+                        "On failure: keep the new image of db once it has written to the data");
     }
 
     @Test

@@ -6,7 +6,6 @@ import io.stackctl.cluster.ReplicaFiles;
 import io.stackctl.cluster.ReplicaFiles.Location;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
-import io.stackctl.schedule.Constraints;
 import io.stackctl.spec.DataDirectory;
 import io.stackctl.spec.ServiceSpec;
 import java.util.ArrayList;
@@ -14,8 +13,8 @@ import java.util.List;
 import java.util.Optional;
 
 /** Finds the nodes on which a replica has data in host paths, from its record and from what its tasks have reported since. */
-public final class HostData {
-    private HostData() {}
+public final class HostFiles {
+    private HostFiles() {}
 
     /** The files that a task of the spec must find again. {@code tasks} are those of the slot, oldest first. */
     public static List<Location> inUse(ClusterState state, ServiceSpec spec, Slot slot, List<Task> tasks) {
@@ -33,16 +32,6 @@ public final class HostData {
     public static boolean isMounted(ServiceSpec spec, Location location) {
         return Mounts.of(spec).stream()
                 .anyMatch(mount -> mount.isHostData() && (location.storage() + "/").startsWith(mount.source() + "/"));
-    }
-
-    /** The first of the locations that holds the replica. Removing a node, or excluding it with a constraint, gives its files up. */
-    public static Optional<Location> holding(ClusterState state, ServiceSpec spec, List<Location> locations) {
-        return locations.stream()
-                .filter(location -> state.nodes()
-                        .get(location.node())
-                        .filter(Constraints.all(spec.placement().constraints()))
-                        .isPresent())
-                .findFirst();
     }
 
     /** The recorded locations, brought up to date with the host paths that the tasks report. */
