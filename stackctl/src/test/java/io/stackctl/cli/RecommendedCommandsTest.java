@@ -38,6 +38,8 @@ class RecommendedCommandsTest {
             "db:/data",
             "ManagerSelection.java:host",
             "ssh://m1",
+            "ProjectLifecycle.java:shortName(spec, stack)",
+            "web",
             "RecoveryPlan.java:snapshot.shortId()",
             "12345678",
             "RollbackText.java:id",

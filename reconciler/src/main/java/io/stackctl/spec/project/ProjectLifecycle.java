@@ -85,9 +85,13 @@ public final class ProjectLifecycle {
     public static String recreateCommand(ServiceSpec spec) {
         return Namespace.of(spec)
                 .filter(_ -> keepsContainers(spec))
-                .map(stack -> "stackctl up --force-recreate --project --service "
-                        + spec.name().replaceFirst("^" + Pattern.quote(stack + "_"), "") + " " + stack)
+                .map(stack ->
+                        "stackctl up --force-recreate --project --service " + shortName(spec, stack) + " " + stack)
                 .orElse("stackctl service update --force " + spec.name());
+    }
+
+    private static String shortName(ServiceSpec spec, String stack) {
+        return spec.name().replaceFirst("^" + Pattern.quote(stack + "_"), "");
     }
 
     /** Whether the service's rollout lasts until its tasks have completed, because other services wait for that. */
