@@ -1,8 +1,11 @@
 package io.stackctl.plan;
 
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.ReplicaFiles.Location;
 import io.stackctl.cluster.Service;
+import io.stackctl.cluster.Slot;
+import io.stackctl.cluster.Task;
 import io.stackctl.mount.HostFiles;
 import io.stackctl.mount.Mount;
 import io.stackctl.mount.Mounts;
@@ -20,9 +23,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
-/** Finds the host paths with a replica's data that a change would no longer mount where the service expects them. */
-final class HostDataHazards {
+/** Finds the host paths with a replica's data that the replica would no longer find after a change. */
+public final class HostDataHazards {
     private HostDataHazards() {}
 
     static List<Hazard> of(PlanDraft draft) {
@@ -41,6 +45,35 @@ final class HostDataHazards {
             }
         }
         return hazards;
+    }
+
+    /** A replica follows its volumes, and its host paths stay on the node {@code from}. */
+    public static List<Hazard> ofMove(ClusterState state, List<String> volumes, NodeId from) {
+        var scheduler = new VolumeScheduler(state);
+        return volumes.stream()
+                .flatMap(name -> state.volumes().get(name).stream())
+                .flatMap(volume -> volume.claimsOn(from).stream())
+                .flatMap(claim -> scheduler.service(claim.service()).stream()
+                        .flatMap(service -> filesOn(state, service, claim.slot(), from)
+                                .map(files -> new Hazard(
+                                        Hazard.Kind.DETACH,
+                                        files.storage(),
+                                        service.name() + " would move without its data in " + files.storage() + " on "
+                                                + VolumeReasons.name(state, from)
+                                                + ", which you must copy yourself",
+                                        List.of()))))
+                .distinct()
+                .toList();
+    }
+
+    private static Stream<Location> filesOn(ClusterState state, Service service, int replica, NodeId node) {
+        var slot = new Slot.Replica(replica);
+        List<Task> tasks = SlotTasks.all(state.tasks().of(service.id())).stream()
+                .filter(slotTasks -> slotTasks.slot().equals(slot))
+                .flatMap(slotTasks -> slotTasks.tasks().stream())
+                .toList();
+        return HostFiles.inUse(state, state.spec(service), slot, tasks).stream()
+                .filter(files -> files.node().equals(node));
     }
 
     private static Optional<Hazard> hazard(ClusterState state, Service live, Mount mount, ServiceSpec wanted) {

@@ -255,6 +255,17 @@ class PlainStackDataTest {
         assertThat(newest().node()).contains(HOME);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void movingAVolumeAwayFromItsReplicasHostDataIsAHazard(boolean written) {
+        var media = new MountSpec.Volume(
+                Optional.of("media"), "/media", false, false, Optional.empty(), Immutable.emptyMap(), Optional.empty());
+        run(Specs.mounts(db(1), bound(db(1)).container().mounts().getFirst(), media), "/srv/db", written);
+
+        assertThat(HazardText.tokens(HostDataHazards.ofMove(deploys.state(), List.of("media"), HOME)))
+                .isEqualTo(written ? List.of("detach:/srv/db") : List.of());
+    }
+
     private static ServiceSpec beside(ServiceSpec spec, String peer) {
         return Colocation.withPeers(spec.withContainer(spec.container().withLabels(spec.labels())), List.of(peer));
     }

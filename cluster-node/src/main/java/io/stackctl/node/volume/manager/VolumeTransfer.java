@@ -250,6 +250,7 @@ record VolumeTransfer(
         if (ownCopy.isPresent()) {
             throw Refusals.refused(ownCopy.get());
         }
+        MoveHazards.requireHostDataAccepted(state, request, volumes, from, to);
         var target = NodeCopies.query(state, nodes, to, volumes, false, client);
         // The cluster chose such a target, so an old copy there is set aside instead of blocking the move.
         boolean setsAside = request.getTo().isEmpty()
@@ -318,7 +319,8 @@ record VolumeTransfer(
                     throw Refusals.refused(Refusals.reason(impossible) + ". No service was stopped");
                 }
                 if (inUse) {
-                    MoveDowntime.requireAccepted(publisher.state(), request, move.to(), Refusals.reason(impossible));
+                    MoveHazards.requireDowntimeAccepted(
+                            publisher.state(), request, move.to(), Refusals.reason(impossible));
                 }
                 client.warn("the services are stopped for the whole copy: " + Refusals.reason(impossible));
                 return Optional.empty();
