@@ -25,4 +25,13 @@ public enum Feature {
     public boolean existsIn(int logFormat) {
         return logFormat >= format;
     }
+
+    /** Whether the cluster and the node both have the feature. */
+    public boolean existsOn(ClusterState state, NodeId node) {
+        return existsIn(state.settings().format())
+                && state.nodes()
+                        .get(node)
+                        .filter(found -> existsIn(found.description().maxLogFormat()))
+                        .isPresent();
+    }
 }

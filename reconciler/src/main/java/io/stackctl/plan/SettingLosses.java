@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Finds each {@link SettingLoss} of a change.  */
+/** Finds each {@link SettingLoss} of a change. */
 public final class SettingLosses {
     private record SpecChange(ServiceSpec live, ServiceSpec wanted) {}
 

@@ -140,6 +140,7 @@ public final class UpgradedStorage {
         return !writers.isEmpty();
     }
 
+    /** Each replica has its own history, and a full one drops its oldest ended task. */
     private boolean mayHaveDroppedWriter(SlotTasks slot, ServiceSpec earlier, Mount mount) {
         int history = state.settings().taskHistory();
         Predicate<Task> isOld = task -> hasSameImage(state.spec(task.spec()), earlier);
@@ -200,13 +201,11 @@ public final class UpgradedStorage {
     }
 
     private boolean isObserved(Task task) {
-        return Feature.OBSERVED_STORAGE.existsIn(state.settings().format())
-                && task.node()
-                        .flatMap(state.nodes()::get)
-                        .filter(node -> node.status().state() == Node.State.READY
-                                && Feature.OBSERVED_STORAGE.existsIn(
-                                        node.description().maxLogFormat()))
-                        .isPresent();
+        return task.node()
+                .filter(node -> Feature.OBSERVED_STORAGE.existsOn(state, node))
+                .flatMap(state.nodes()::get)
+                .filter(node -> node.status().state() == Node.State.READY)
+                .isPresent();
     }
 
     /** A task that is allowed to run counts, because its node may start it before it learns of a rollback. */

@@ -8,12 +8,13 @@ import io.stackctl.cluster.ReplicaFiles;
 import io.stackctl.cluster.ReplicaFiles.Location;
 import io.stackctl.cluster.Service;
 import io.stackctl.mount.HostFiles;
-import io.stackctl.schedule.Constraints;
 import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.SlotVolumeNames;
 import io.stackctl.storage.VolumeRemedies;
 import io.stackctl.volume.VolumeReasons;
+import io.stackctl.volume.VolumeScheduler;
+import java.util.List;
 import java.util.Optional;
 
 /** Finds the data that a replica has written, and without which it has continued. */
@@ -42,9 +43,7 @@ final class LeftDataProblems {
                 && !AnonymousVolumes.isDisposable(spec)
                 && (!location.isHostPath()
                         || (HostFiles.isMounted(spec, location)
-                                && state.nodes()
-                                        .get(location.node())
-                                        .filter(Constraints.all(spec.placement().constraints()))
+                                && VolumeScheduler.holding(state, spec, List.of(location))
                                         .isPresent()));
     }
 

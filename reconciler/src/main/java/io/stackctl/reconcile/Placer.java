@@ -268,10 +268,8 @@ final class Placer implements Stage {
                 place(draft, candidate, node, records);
             }
             case VolumeScheduler.Decision.Waiting(var reason) -> {
-                Optional<NodeId> required = draft.volumes()
-                        .onlyNode(draft.state(), draft.spec(task), task.slot())
-                        .or(() -> home.filter(found -> found.reasonToStay().isPresent())
-                                .map(VolumeScheduler.Home::node));
+                Optional<NodeId> required =
+                        new SlotHomes(draft).requiredNode(candidate.service(), candidate.slotTasks(), task);
                 // A wait without a remedy is a transfer in progress.
                 if (required.isPresent()
                         && reason instanceof WaitReason.Volume wait

@@ -133,11 +133,8 @@ final class SlotContainers {
     private boolean hasContainer(Task task) {
         return ProjectLifecycle.keepsContainers(draft.spec(task))
                 && mayHaveRun(task)
-                && Feature.KEPT_CONTAINERS.existsIn(draft.state().settings().format())
                 && task.node()
-                        .flatMap(draft.state().nodes()::get)
-                        .filter(node -> Feature.KEPT_CONTAINERS.existsIn(
-                                node.description().maxLogFormat()))
+                        .filter(node -> Feature.KEPT_CONTAINERS.existsOn(draft.state(), node))
                         .isPresent();
     }
 

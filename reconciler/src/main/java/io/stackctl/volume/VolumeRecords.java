@@ -151,13 +151,7 @@ final class VolumeRecords {
     static List<LocalVolume> forNewTask(
             ClusterState state, VolumeIndex index, ServiceSpec spec, Slot slot, NodeId node) {
         List<LocalVolume> changed = afterPlacement(state, index, spec, slot, node);
-        boolean observed = Feature.OBSERVED_STORAGE.existsIn(state.settings().format())
-                && state.nodes()
-                        .get(node)
-                        .filter(found -> Feature.OBSERVED_STORAGE.existsIn(
-                                found.description().maxLogFormat()))
-                        .isPresent();
-        if (changed.isEmpty() || !observed) {
+        if (changed.isEmpty() || !Feature.OBSERVED_STORAGE.existsOn(state, node)) {
             return changed;
         }
         List<String> created = VolumeMount.of(spec, slot).stream()

@@ -2,10 +2,10 @@ package io.stackctl.node.agent.volume;
 
 import io.stackctl.node.docker.EngineVolumes;
 import io.stackctl.node.io.ChildProcess;
+import io.stackctl.node.store.DurableFiles;
 import io.stackctl.wire.retry.Deadline;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -80,9 +80,7 @@ public record VolumeDirectory(Path path) {
     }
 
     void syncParent() throws IOException {
-        try (var parent = FileChannel.open(path.resolveSibling("."))) {
-            parent.force(true);
-        }
+        DurableFiles.syncDirectory(path.resolveSibling("."));
     }
 
     /** Whether the data has been moved, or must never be. */

@@ -1,12 +1,11 @@
 package io.stackctl.node.agent.volume;
 
+import io.stackctl.node.store.DurableFiles;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
@@ -108,14 +107,6 @@ public record VolumeOrigin(Optional<Image> last, List<FileSet> fills, Set<String
         stored.setProperty("mount-points", String.join("\n", mountPoints));
         var bytes = new ByteArrayOutputStream();
         stored.store(bytes, null);
-        Path temporary = volume.path().resolveSibling(NAME + ".new");
-        Files.write(
-                temporary,
-                bytes.toByteArray(),
-                StandardOpenOption.CREATE,
-                StandardOpenOption.TRUNCATE_EXISTING,
-                StandardOpenOption.WRITE,
-                StandardOpenOption.SYNC);
-        Files.move(temporary, volume.path().resolveSibling(NAME), StandardCopyOption.ATOMIC_MOVE);
+        DurableFiles.replace(volume.path().resolveSibling(NAME), bytes.toByteArray());
     }
 }

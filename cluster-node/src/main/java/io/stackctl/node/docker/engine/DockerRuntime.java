@@ -334,7 +334,7 @@ public final class DockerRuntime implements ContainerRuntime {
         }
     }
 
-    /** Connects every network anew, because a container refers to a network by an ID that changes if it is created again. */
+    /** Connects every network again, because a container refers to a network by an ID that changes if it is created again. */
     @Override
     public void reassign(ContainerState container, ContainerDefinition requested) throws RuntimeFailure {
         var definition = requested.with(networks.withEngineNames(requested.networking()));
