@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Function;
 
 /** The volumes of a fake engine, stored in a directory with Docker's layout. Each holds its test data in one file. */
 public final class DirectoryVolumes implements EngineVolumes {
@@ -20,6 +21,9 @@ public final class DirectoryVolumes implements EngineVolumes {
 
     /** The containers that mount every volume. */
     public volatile List<MountingContainer> containers = List.of();
+
+    /** What images have in a volume's one file, by image ID. Other images cannot be examined. */
+    public final Map<String, String> imageRows = new ConcurrentSkipListMap<>();
 
     public DirectoryVolumes(Path root) throws IOException {
         this.root = Files.createDirectories(root);
@@ -32,6 +36,20 @@ public final class DirectoryVolumes implements EngineVolumes {
     public String read(String name) throws IOException {
         Path file = Path.of(find(name).orElseThrow().mountpoint(), "rows");
         return Files.exists(file) ? Files.readString(file) : "";
+    }
+
+    @Override
+    public <T> Optional<T> examineImage(String image, String path, Function<Volume, Optional<T>> examination) {
+        String rows = imageRows.get(image);
+        if (rows == null) {
+            return Optional.empty();
+        }
+        try {
+            write(image, rows);
+            return examination.apply(find(image).orElseThrow());
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
     }
 
     @Override

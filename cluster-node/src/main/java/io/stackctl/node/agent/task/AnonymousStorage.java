@@ -304,11 +304,23 @@ final class AnonymousStorage {
             VolumeOrigin.Image image = imageOf(task, container.image(), path, origin);
             origin = origin.withFill(image, MountPoints.below(task, path));
             if (SlotVolumes.mountedBy(task.key().task().value(), volume).equals(volume.path())) {
-                origin = origin.withLast(image);
+                origin = origin.withLast(withFilesThatStay(image, origin, volume));
             }
             origin.store(volume);
             return origin;
         });
+    }
+
+    /** An image that brings no files leaves those of an earlier one with the data, so a rollback to that one still fits. */
+    private static VolumeOrigin.Image withFilesThatStay(
+            VolumeOrigin.Image image, VolumeOrigin origin, VolumeDirectory volume) {
+        return origin.last()
+                .filter(last -> last.files().isPresent()
+                        && !last.files().equals(image.files())
+                        && image.files().equals(Optional.of(FileSet.EMPTY))
+                        && origin.hasData(volume.path()))
+                .map(last -> new VolumeOrigin.Image(image.id(), image.release(), last.files(), image.volumes()))
+                .orElse(image);
     }
 
     /**

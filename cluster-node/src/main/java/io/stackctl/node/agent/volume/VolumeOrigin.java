@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * What the images of an anonymous volume's tasks had at its path. It is stored beside the data, so it does not follow a move or a
  * restore. Without it, every file counts as data.
  *
- * @param last the image with which a task last used the volume
+ * @param last the image with which a task last used the volume, with an earlier image's files if it brought none
  * @param fills the files of the images that may have filled the volume, newest first
  * @param mountPoints as for {@link TreeScan}
  */

@@ -156,6 +156,31 @@ class SlotVolumesTest {
         assertThat(lasting().isEmpty()).isTrue();
     }
 
+    @ParameterizedTest
+    @CsvSource({"app:1, RUNNING", "app:3, REJECTED"})
+    void afterAReleaseWithNocopyOnlyTheImageThatFilledTheVolumeFitsIt(String image, Phase outcome) throws Exception {
+        bench.engine.addImage("app:2");
+        bench.engine.addImage("app:3");
+        for (String name : List.of("app:1", "app:2", "app:3")) {
+            volumes.imageRows.put(bench.engine.image(name).orElseThrow().id(), name);
+        }
+        var copying = MountSpec.Volume.anonymous(DATA);
+        var noCopy = new MountSpec.Volume(
+                Optional.empty(), DATA, false, true, Optional.empty(), Immutable.emptyMap(), Optional.empty());
+        volumes.write(LASTING, "rows");
+        run(task("a").mount(copying), DATA, LASTING);
+        fail("a");
+        run(task("b").version(2).image("app:2").mount(noCopy), DATA, LASTING);
+        fail("b");
+
+        bench.engine.giveAnonymousVolumes("c", Map.of(DATA, LASTING));
+        tasks.add(task("c").version(3).image(image).mount(copying));
+        assign();
+
+        bench.await("c", outcome);
+        assertThat(volumes.read(LASTING)).isEqualTo("rows");
+    }
+
     @Test
     void anOverlapWithoutWritesLeavesNothing() throws IOException {
         run(task("a"), DATA, LASTING);
