@@ -14,17 +14,26 @@ import java.util.stream.Stream;
 
 /** Carries the secrets that a stack has now over to the specs and the revision that a rollback restores. */
 final class CurrentSecrets {
-    private CurrentSecrets() {}
+    private final PlanDraft draft;
+    private final Predicate<FileReference> restored;
 
-    /** Returns the stored spec with the secrets that have taken the place of its own, except for those that are {@code restored}. */
-    static ServiceSpec applyTo(PlanDraft draft, ServiceSpec stored, Predicate<FileReference> restored) {
+    /** Only the secrets that {@code restored} accepts return to their earlier values. */
+    CurrentSecrets(PlanDraft draft, Predicate<FileReference> restored) {
+        this.draft = draft;
+        this.restored = restored;
+    }
+
+    /** Returns the stored spec with the secrets that a rollback to it gives the service. */
+    ServiceSpec applyTo(ServiceSpec stored) {
         List<FileReference> secrets = stored.container().secrets().stream()
                 .map(secret -> restored.test(secret)
                         ? secret
                         : successor(draft, stored.name(), secret).orElse(secret))
                 .toList();
-        return stored.withContainer(
-                stored.container().withFiles(secrets, stored.container().configs()));
+        return secrets.equals(stored.container().secrets())
+                ? stored
+                : stored.withContainer(
+                        stored.container().withFiles(secrets, stored.container().configs()));
     }
 
     /** The secret that the service would mount in place of the given one; empty if that is still current. */

@@ -2,6 +2,7 @@ package io.stackctl.plan;
 
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.StopCause;
@@ -25,26 +26,30 @@ final class DefaultRollback {
     private final StackRevision target;
     private final List<Service> failed;
 
-    private DefaultRollback(Release release, List<Service> failed) {
+    DefaultRollback(Release release) {
         this.release = release;
         this.state = release.cluster();
         this.target = release.rollbackTarget().orElseThrow();
-        this.failed = failed;
+        this.failed = failedServices(release);
     }
 
-    /** Empty if the deploy asks for the rollback, or a service that has failed, or that waits for one, does. */
-    static Optional<DefaultRollback> of(Release release) {
-        ClusterState state = release.cluster();
-        List<Service> failed = release.services()
+    private static List<Service> failedServices(Release release) {
+        return release.services()
                 .filter(service -> Release.failure(service).isPresent())
                 .toList();
+    }
+
+    /** False if the deploy asks for the rollback, or a service that has failed, or that waits for one, does. */
+    static boolean appliesTo(Release release) {
+        ClusterState state = release.cluster();
+        List<Service> failed = failedServices(release);
         boolean byDefault = failed.stream().map(state::spec).anyMatch(release::usesDefaultAction);
         boolean asked = release.services()
                 .filter(service -> state.spec(service).update().onFailure() == Rollout.OnFailure.ROLLBACK
                         && release.changes(service.id()))
                 .anyMatch(service -> failed.contains(service)
                         || KeptServices.dependencies(release, service).stream().anyMatch(failed::contains));
-        return byDefault && !asked ? Optional.of(new DefaultRollback(release, failed)) : Optional.empty();
+        return byDefault && !asked;
     }
 
     /** Whether a service that uses the secret has failed by itself, and returns to its earlier definition. */
@@ -90,6 +95,19 @@ final class DefaultRollback {
                         .max(Comparator.comparing(Task::creationOrder))
                         .filter(last -> last.phase() == Phase.COMPLETE)
                         .isPresent();
+    }
+
+    /** Whether an unchanged migration that the release repeats would only run after the rollback. */
+    boolean awaitsRun(Service live) {
+        return live.progress() instanceof Progress.Rolling && runsOnce(live) && !hasBegun(live);
+    }
+
+    /** Whether the service's rollout still waits for its dependencies. */
+    boolean isHeldBack(Service live) {
+        return live.progress() instanceof Progress.Rolling
+                && release.key(live.id()).isPresent()
+                && !hasBegun(live)
+                && !KeptServices.dependencies(release, live).isEmpty();
     }
 
     /** Whether the service may have started a task for the release. */

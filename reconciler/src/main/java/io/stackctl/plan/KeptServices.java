@@ -22,40 +22,68 @@ import java.util.TreeSet;
 final class KeptServices {
     private static final int MAX_EXPLAINED = 5;
 
+    /** Why a service keeps its new definition. */
+    sealed interface Reason {
+        record UpgradedData(String storage) implements Reason {}
+
+        record SharedData(String writer, String storage) implements Reason {}
+
+        record Pauses() implements Reason {}
+
+        record HasRun(boolean isNew) implements Reason {}
+
+        record NeededBy(String dependent) implements Reason {}
+
+        default boolean protectsData() {
+            return this instanceof UpgradedData || this instanceof SharedData;
+        }
+
+        default String text() {
+            return switch (this) {
+                case UpgradedData(var storage) -> "its new image may have upgraded the files in " + storage;
+                case SharedData(var writer, var storage) ->
+                    "the new image of " + writer + " may have upgraded the files in " + storage;
+                case Pauses _ -> "its failure_action is pause";
+                case HasRun(boolean isNew) -> isNew ? "it has already started" : "a rollback would run it again";
+                case NeededBy(var dependent) -> dependent + " depends on it";
+            };
+        }
+    }
+
     private final Release release;
     private final ClusterState state;
     private final StackRevision target;
     private final UpgradedStorage upgraded;
 
     /** By the service's full name. */
-    private final SortedMap<String, String> reasons = new TreeMap<>();
+    private final SortedMap<String, Reason> reasons = new TreeMap<>();
 
     private boolean protectsData;
     private boolean preventsUndo;
 
-    private KeptServices(Release release, boolean presumesUnwritten) {
+    private KeptServices(
+            Release release, StackRevision target, RollbackPolicy.Caution caution, boolean presumesUnwritten) {
         this.release = release;
         this.state = release.cluster();
-        this.target = release.rollbackTarget().orElseThrow();
+        this.target = target;
         this.upgraded = new UpgradedStorage(state, target, presumesUnwritten);
+        if (caution != RollbackPolicy.Caution.NONE) {
+            Optional<DefaultRollback> unasked = caution == RollbackPolicy.Caution.UNASKED
+                    ? Optional.of(new DefaultRollback(release))
+                    : Optional.empty();
+            keepUpgradedData();
+            unasked.ifPresent(this::keepUnasked);
+            keepRelated(unasked);
+        }
     }
 
-    /** For {@code abort}, which undoes everything. */
-    static KeptServices none(Release release) {
-        return new KeptServices(release, false);
-    }
-
-    /** Those whose data an old image could hurt, unless their failure action is an explicit {@code rollback}. */
-    static KeptServices forData(Release release) {
-        return forData(new KeptServices(release, false));
+    static KeptServices of(Release release, StackRevision target, RollbackPolicy.Caution caution) {
+        return new KeptServices(release, target, caution, false);
     }
 
     /** The live tasks that alone keep their services from the automatic rollback, although they have written nothing so far. */
-    static List<Task> undecidedWriters(Release release) {
-        var kept = new KeptServices(release, true);
-        KeptServices hoped = DefaultRollback.of(release)
-                .map(rollback -> byDefault(kept, rollback))
-                .orElseGet(() -> forData(kept));
+    static List<Task> undecidedWriters(Release release, RollbackPolicy.Caution caution) {
+        var hoped = new KeptServices(release, release.rollbackTarget().orElseThrow(), caution, true);
         return hoped.upgraded.presumedUnwritten().stream()
                 .filter(task -> !hoped.preventsUndo
                         && release.service(task.service())
@@ -64,33 +92,19 @@ final class KeptServices {
                 .toList();
     }
 
-    private static KeptServices forData(KeptServices kept) {
-        kept.keepUpgradedData();
-        kept.keepRelated(Optional.empty());
-        return kept;
-    }
-
-    static KeptServices byDefault(Release release, DefaultRollback rollback) {
-        return byDefault(new KeptServices(release, false), rollback);
-    }
-
-    private static KeptServices byDefault(KeptServices kept, DefaultRollback rollback) {
-        Release release = kept.release;
-        kept.keepUpgradedData();
+    private void keepUnasked(DefaultRollback rollback) {
         for (Service live : release.services().toList()) {
-            ServiceSpec spec = kept.state.spec(live);
+            ServiceSpec spec = state.spec(live);
             boolean changed = release.changes(live.id());
             if (!changed && Release.failure(live).isEmpty()) {
                 continue;
             }
             if (changed && !release.usesDefaultAction(spec) && spec.update().onFailure() == Rollout.OnFailure.PAUSE) {
-                kept.keep(live, "its failure_action is pause");
+                keep(live, new Reason.Pauses());
             } else if (rollback.runsOnce(live) && rollback.hasBegun(live)) {
-                kept.keep(live, kept.isNew(live) ? "it has already started" : "a rollback would run it again");
+                keep(live, new Reason.HasRun(isNew(live)));
             }
         }
-        kept.keepRelated(Optional.of(rollback));
-        return kept;
     }
 
     private void keepUpgradedData() {
@@ -126,7 +140,7 @@ final class KeptServices {
 
     private boolean keepIfUpgraded(Service live, ServiceSpec earlier) {
         Optional<Mount> storage = upgraded.of(live, earlier);
-        storage.ifPresent(mount -> keep(live, "its new image may have upgraded the files in " + mount.description()));
+        storage.ifPresent(mount -> keep(live, new Reason.UpgradedData(mount.description())));
         protectsData |= storage.isPresent();
         return storage.isPresent();
     }
@@ -160,10 +174,7 @@ final class KeptServices {
             for (Service writer : changed) {
                 if (contains(writer) || (isProtected(writer) && upgradesFor(writer, live))) {
                     upgraded.sharedWith(writer, earlier).ifPresent(storage -> {
-                        keep(
-                                live,
-                                "the new image of " + writer.name() + " may have upgraded the files in "
-                                        + storage.description());
+                        keep(live, new Reason.SharedData(writer.name(), storage.description()));
                         protectsData = true;
                     });
                 }
@@ -184,7 +195,7 @@ final class KeptServices {
                         && rollback.filter(found -> found.runsOnce(needed) && !found.hasBegun(kept))
                                 .isPresent();
                 if (isNew(needed) || migrates) {
-                    keep(needed, kept.name() + " depends on it");
+                    keep(needed, new Reason.NeededBy(kept.name()));
                 }
             }
         }
@@ -213,8 +224,12 @@ final class KeptServices {
         return target.specOf(live.id()).isEmpty();
     }
 
-    private void keep(Service live, String reason) {
+    private void keep(Service live, Reason reason) {
         reasons.putIfAbsent(live.name(), reason);
+    }
+
+    Optional<Reason> reason(Service live) {
+        return Optional.ofNullable(reasons.get(live.name()));
     }
 
     boolean contains(Service live) {
@@ -233,9 +248,10 @@ final class KeptServices {
     /** Says why the services are kept, and how to roll them back. */
     String explanation() {
         var parts = new ArrayList<String>();
-        for (Map.Entry<String, String> kept :
+        for (Map.Entry<String, Reason> kept :
                 reasons.entrySet().stream().limit(MAX_EXPLAINED).toList()) {
-            parts.add("service " + kept.getKey() + " is not rolled back, because " + kept.getValue());
+            parts.add("service " + kept.getKey() + " is not rolled back, because "
+                    + kept.getValue().text());
         }
         if (reasons.size() > MAX_EXPLAINED) {
             parts.add("the same holds for " + (reasons.size() - MAX_EXPLAINED) + " more");

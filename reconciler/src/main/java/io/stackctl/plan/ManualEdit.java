@@ -87,11 +87,11 @@ final class ManualEdit {
         release.ifPresent(found -> {
             switch (transition()) {
                 case JOIN ->
-                    changes.add(new Change.PutStack(Restoration.revised(
+                    changes.add(new Change.PutStack(Revisions.withRestoring(
                             found.cluster(), found.stack(), revisionIncludingEdit(found, after, context))));
                 case CANCEL -> {
                     var afterRemoval = new Release(found.cluster().with(planned), found.stack(), found.revision());
-                    changes.addAll(ReleaseCancellation.failed(
+                    changes.addAll(FailedRelease.cancel(
                             afterRemoval, "service " + live.name() + " was removed", context.now(), context.ids()));
                 }
                 case APPLY, RESIZE -> {}

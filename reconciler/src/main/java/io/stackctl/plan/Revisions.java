@@ -112,4 +112,12 @@ final class Revisions {
         return earlier.services().values().stream()
                 .anyMatch(key -> later.specOf(key.service()).isEmpty());
     }
+
+    /**
+     * Adds the restoring revision to the stack, retaining at least the stack's limit, as many revisions as before, and the default number.
+     */
+    static Stack withRestoring(ClusterState state, Stack stack, StackRevision restoring) {
+        int keep = Math.max(stack.historyLimit(), Math.max(stack.revisions().size(), Limits.STACK_REVISIONS));
+        return stack.withRevisions(append(beforeNext(state, stack), restoring, keep));
+    }
 }

@@ -258,12 +258,13 @@ public final class ServicePlans {
         var previous = new SpecKey(live.id(), live.previous().orElseThrow());
         var stored = state.spec(previous);
         var draft = draft(state, stored, live.stack(), true, automaticContext(now));
-        var spec = VolumeDrivers.keepExisting(draft, stored);
-        var version = spec.equals(stored) ? previous.version() : draft.nextVersion(live);
-        Service rolledBack =
-                live.back(version, rollback, now).withPorts(ServicePlanner.ports(live, state.spec(live), spec));
-        draft.put(PlannedService.changed(state, live, rolledBack, spec));
+        draft.put(planner(draft).restored(live, previous, stored, _ -> rollback));
         return List.copyOf(draft.changes);
+    }
+
+    private static RollbackPlanner planner(PlanDraft draft) {
+        return new RollbackPlanner(
+                draft, new CreationOrder(draft.state().revision().next(), 0));
     }
 
     private static PlanContext automaticContext(Instant now) {
@@ -275,10 +276,10 @@ public final class ServicePlans {
             ClusterState state, Service live, SpecKey key, boolean keepSecrets, PlanContext context) {
         var spec = state.spec(key);
         var draft = draft(state, spec, live.stack(), true, context);
-        var planner =
-                new RevisionPlanner(draft, new CreationOrder(state.revision().next(), 0), keepSecrets);
-        planner.rollBack(live, key, spec, new RolloutCause.RollbackRequested(Optional.empty()), false);
-        References.missing(state, planner.withSecrets(spec))
+        ServiceSpec wanted = new CurrentSecrets(draft, _ -> !keepSecrets).applyTo(spec);
+        var cause = new RolloutCause.RollbackRequested(Optional.empty());
+        planner(draft).apply(new RollbackAction.Restore(live, key, wanted, cause, false, Optional.empty()), cause);
+        References.missing(state, wanted)
                 .forEach(subject -> draft.refusals.add(new Refusal.Unknown(subject, Optional.empty())));
         return runChecks(draft);
     }

@@ -1,13 +1,13 @@
 package io.stackctl.plan;
 
+import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.CreationOrder;
-import io.stackctl.cluster.Service;
-import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.reason.RevisionOrigin;
-import io.stackctl.cluster.reason.RolloutCause;
+import io.stackctl.plan.RollbackPolicy.Caution;
+import io.stackctl.plan.RollbackPolicy.Scope;
 import io.stackctl.release.AcceptedRevisions;
 import io.stackctl.release.Release;
 import io.stackctl.release.ReleaseOperation;
@@ -21,9 +21,23 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Plans {@code rollback} and {@code abort}. Either creates a new revision that restores an older one. */
+/** Chooses the target and the policy for {@code rollback} and {@code abort}, or finds that there is nothing to do. */
 public final class StackRollback {
-    private StackRollback() {}
+    private final ClusterState state;
+    private final Release current;
+    private final RollbackOptions options;
+    private final PlanDraft draft;
+    private final RollbackPlanner planner;
+
+    private StackRollback(Release current, RollbackOptions options, PlanContext context) {
+        this.state = current.cluster();
+        this.current = current;
+        this.options = options;
+        this.draft =
+                PlanDraft.ofRevision(state, current.stack(), new DeployOptions(true, options.allowPending()), context);
+        this.planner =
+                new RollbackPlanner(draft, new CreationOrder(state.revision().next(), 0));
+    }
 
     /**
      * {@code to} is the number of a retained revision, or empty for the last settled revision before the current
@@ -35,38 +49,125 @@ public final class StackRollback {
         return forIntent(state, name, intent, new RollbackOptions(allowPending, false, List.of(), false), context);
     }
 
-    /** Internal. */
     public static Planned forIntent(
             ClusterState state, String name, RollbackIntent intent, RollbackOptions options, PlanContext context) {
-        Optional<Stack> found = Owners.stack(state, name);
-        if (found.isEmpty()) {
+        Stack stack = Owners.stack(state, name).orElse(null);
+        if (stack == null) {
             return unknownStack(state, name);
         }
-        Stack stack = found.get();
-        var planner = new RevisionPlanner(
-                PlanDraft.ofRevision(state, stack, new DeployOptions(true, options.allowPending()), context),
-                new CreationOrder(state.revision().next(), 0),
-                options.keepSecrets());
-        Optional<Planned> planned = Release.of(state, stack).flatMap(release -> switch (intent) {
-            case RollbackIntent.ToRevision(long number) -> Optional.of(toRevision(planner, stack, number));
-            case RollbackIntent.Abort _ -> toPrevious(planner, release, /* keepsUpdates= */ true);
-            case RollbackIntent.Back _
-            when options.followsRefusal() && isSound(release) -> afterRefusal(planner, release);
-            case RollbackIntent.BackFrom _
-            when options.followsRefusal() && isSound(release) -> afterRefusal(planner, release);
-            case RollbackIntent.Back _ -> sparingData(planner, release).or(() -> back(planner, release));
-            case RollbackIntent.BackFrom seen ->
-                sparingData(planner, release).or(() -> backFrom(planner, release, seen));
-        });
-        return planned.orElseGet(() ->
-                refused(new Refusal.NothingToGoBackTo(name, stack.revisions().size() > 1)));
+        return Release.of(state, stack)
+                .flatMap(release -> new StackRollback(release, options, context).choose(intent))
+                .orElseGet(() -> refused(
+                        new Refusal.NothingToGoBackTo(name, stack.revisions().size() > 1)));
+    }
+
+    /** Empty if there is no revision to return to. */
+    private Optional<Planned> choose(RollbackIntent intent) {
+        return switch (intent) {
+            case RollbackIntent.ToRevision(long number) -> Optional.of(toRevision(current.stack(), number));
+            case RollbackIntent.Abort _ -> toPrevious(current, Scope.RELEASE);
+            case RollbackIntent.Back _ when options.followsRefusal() && isSound(current) -> afterRefusal(current);
+            case RollbackIntent.BackFrom _ when options.followsRefusal() && isSound(current) -> afterRefusal(current);
+            case RollbackIntent.Back _ -> sparingData(current).or(() -> back(current));
+            case RollbackIntent.BackFrom seen -> sparingData(current).or(() -> backFrom(current, seen));
+        };
+    }
+
+    private Planned plan(Release release, StackRevision target, Scope scope, Caution caution) {
+        return planner.plan(
+                release, target, RollbackPolicy.requested(scope, caution, target.number(), options.keepSecrets()));
+    }
+
+    private Planned unchanged(String... notes) {
+        long number = current.revision().number();
+        return new Planned.Accepted(RevisionChecks.plan(draft, number, number, List.of(notes)));
+    }
+
+    private Optional<Planned> toPrevious(Release release, Scope undone) {
+        return switch (release.on(ReleaseOperation.ROLLBACK)) {
+            case CANCEL -> Optional.of(cancel(release));
+            // An undo records the old specs in its revision, so a later rollback would lose the kept secrets.
+            case UNDO ->
+                release.rollbackTarget()
+                        .map(target ->
+                                options.keepSecrets() ? restore(target) : plan(release, target, undone, Caution.NONE));
+            case RESTORE ->
+                AcceptedRevisions.rollbackTarget(RunTemplates.beforeRuns(state, release.stack()))
+                        .map(this::restore);
+            case BEGIN, SUPERSEDE, JOIN, RESIZE, APPLY, REFUSE ->
+                throw new IllegalStateException("no rollback in state " + release.state());
+        };
+    }
+
+    /** Also stops the running pre-deploy commands. Without an earlier revision, the release is left as after a failed command. */
+    private Planned cancel(Release release) {
+        release.jobs()
+                .forEach(job -> draft.changes.add(new Change.PutService(
+                        job.markedForRemoval(draft.context().now()))));
+        List<String> lost = LostRuns.ofCanceled(release);
+        StackRevision target = FailedRelease.cancellationTarget(release).orElse(null);
+        if (target != null) {
+            lost.forEach(planner::note);
+            return planner.plan(release, target, RollbackPolicy.cancellation(target));
+        }
+        draft.changes.add(new Change.PutStack(FailedRelease.withFailedRevision(release)));
+        String outcome =
+                ("canceled revision %d of %s, which has no earlier revision to return to; the dependencies that"
+                                + " were started for its x-pre-deploy commands keep running")
+                        .formatted(release.revision().number(), release.stack().name());
+        return unchanged(Stream.concat(Stream.of(outcome), lost.stream()).toArray(String[]::new));
+    }
+
+    /** The target is the stack's current revision already: continues its rollback, or undoes manual updates that have not converged. */
+    private Planned complete(Release release, long target) {
+        if (release.services()
+                .noneMatch(service -> RollbackActions.needsRollout(
+                        release, service, draft.context().now()))) {
+            return withoutRevision(release.stack(), target);
+        }
+        var policy = RollbackPolicy.requested(Scope.UNFINISHED_ROLLOUTS, Caution.NONE, target, options.keepSecrets());
+        return planner.plan(release, Rollbacks.revision(release.stack(), target).orElse(release.revision()), policy);
+    }
+
+    /** Returns every service to the target, but creates no revision if the stack is there already, or on its way. */
+    private Planned restore(StackRevision target) {
+        Planned planned = plan(current, target, Scope.STACK, Caution.NONE);
+        // The only change of a rollback that touches no service is its revision.
+        if (planned instanceof Planned.Refused || draft.changes.size() > 1) {
+            return planned;
+        }
+        draft.changes.clear();
+        Stack stack = current.stack();
+        if (isRestoring(state, stack, target)) {
+            return withoutRevision(stack, target.number());
+        }
+        if (isInEffect(state, stack, target)) {
+            return unchanged(Stream.concat(
+                            Stream.of(nothingToRollBack(state, stack, target)),
+                            KeptLabels.warning(state, target).stream())
+                    .toArray(String[]::new));
+        }
+        if (hasRestoredWithCurrentSecrets(target)) {
+            return Rollbacks.isUnfinished(current.revision())
+                    ? withoutRevision(stack, target.number())
+                    : repeated(stack);
+        }
+        return planned;
+    }
+
+    private boolean hasRestoredWithCurrentSecrets(StackRevision target) {
+        StackRevision revision = current.revision();
+        return options.keepSecrets()
+                && revision.result() != StackRevision.Result.FAILED
+                && revision.restores().equals(Optional.of(target.number()))
+                && revision.services().equals(draft.services);
     }
 
     /**
      * Plans a plain rollback of a release that has not converged, or of its rollback, if it has to leave something as it is.
      * Only {@code abort} and {@code --to} put an old image back on data that a failed release may have upgraded.
      */
-    private static Optional<Planned> sparingData(RevisionPlanner planner, Release current) {
+    private Optional<Planned> sparingData(Release current) {
         Stack stack = RunTemplates.beforeRuns(current.cluster(), current.stack());
         Release release = Release.of(current.cluster(), stack).orElseThrow();
         StackRevision revision = release.revision();
@@ -78,7 +179,7 @@ public final class StackRollback {
         if (restored.isPresent() ? restored.get() != target.number() : !release.undecided()) {
             return Optional.empty();
         }
-        KeptServices kept = KeptServices.forData(release);
+        KeptServices kept = KeptServices.of(release, target, Caution.DATA);
         if (kept.isEmpty() && !isPartialRollback(release, target)) {
             return Optional.empty();
         }
@@ -86,24 +187,116 @@ public final class StackRollback {
             String advice = kept.isEmpty()
                     ? "To restore the rest of it too, run: " + command(stack, target)
                     : "Note that " + kept.explanation();
-            return RollbackCompletion.hasFailedUpdate(current)
+            return hasFailedUpdate(current)
                     ? Optional.empty()
-                    : Optional.of(unchanged(
-                            planner,
-                            "nothing to roll back: " + stack.name() + " has already returned to revision "
-                                    + target.number() + ". " + advice));
+                    : Optional.of(unchanged("nothing to roll back: " + stack.name()
+                            + " has already returned to revision " + target.number() + ". " + advice));
         }
-        if (restored.isPresent() && release.services().noneMatch(ReleaseUndo::isPausedOrInCanary)) {
-            return Optional.of(RollbackCompletion.withoutRevision(planner, stack, target.number()));
+        if (restored.isPresent() && release.services().noneMatch(RollbackActions::isPausedOrInCanary)) {
+            return Optional.of(withoutRevision(stack, target.number()));
         }
-        return Optional.of(ReleaseUndo.requested(planner, release, cause(target), /* keepsUpdates= */ false, kept));
+        return Optional.of(plan(release, target, Scope.RELEASE_AND_UPDATES, Caution.DATA));
     }
 
-    /** Whether the revision is an automatic rollback that has left a definition or a secret of the failed release in place. */
-    private static boolean isPartialRollback(Release release, StackRevision target) {
-        return release.revision().origin().rollback().isPresent()
-                && release.services().map(release.cluster()::spec).anyMatch(release::usesDefaultAction)
-                && !haveSameContent(release.cluster(), release.revision(), target);
+    /** In {@code deploy || rollback}, a refused deploy has left nothing to undo, and the release before it is a good one. */
+    private Optional<Planned> afterRefusal(Release release) {
+        Stack stack = RunTemplates.beforeRuns(release.cluster(), release.stack());
+        StackRevision current = stack.revisions().getLast();
+        Optional<StackRevision> previous = current.restores().isPresent()
+                ? lastDifferentBefore(release.cluster(), stack, current)
+                : AcceptedRevisions.rollbackTarget(stack);
+        String advice = previous.map(
+                        target -> ". To undo revision " + current.number() + " anyway, run: " + command(stack, target))
+                .orElse("");
+        return Optional.of(unchanged("nothing to roll back: your last deploy of " + stack.name()
+                + " was refused and changed nothing" + advice));
+    }
+
+    private Planned repeated(Stack stack) {
+        StackRevision current = stack.revisions().getLast();
+        String advice = lastDifferentBefore(state, stack, current)
+                .map(older -> ". To go further back, run: " + command(stack, older))
+                .orElse(", and its history has no earlier converged revision that differs");
+        return unchanged("nothing to roll back: " + stack.name() + " already matches revision "
+                + current.restores().orElseThrow() + advice);
+    }
+
+    private Planned toRevision(Stack stack, long number) {
+        for (StackRevision revision : stack.revisions()) {
+            if (revision.number() == number) {
+                return restore(revision);
+            }
+        }
+        List<Long> retained =
+                stack.revisions().stream().map(StackRevision::number).toList();
+        return refused(new Refusal.UnknownRevision(stack.name(), number, retained));
+    }
+
+    /** Other clients may have changed the stack since. A rollback of theirs has done what this one was meant to do. */
+    private Optional<Planned> backFrom(Release release, RollbackIntent.BackFrom seen) {
+        Stack stack = release.stack();
+        Optional<Long> begun = Rollbacks.revision(stack, seen.revision())
+                .filter(_ -> seen.unfinished())
+                .flatMap(revision -> Rollbacks.target(stack, revision))
+                .or(() ->
+                        Rollbacks.revision(stack, seen.revision() + 1).flatMap(next -> Rollbacks.target(stack, next)));
+        if (begun.isEmpty() && seen.revision() == release.revision().number()) {
+            return back(release);
+        }
+        Stack asSeen = stack.withRevisions(stack.revisions().stream()
+                .filter(revision -> revision.number() <= seen.revision())
+                .toList());
+        if (begun.isEmpty()
+                && isFinishedRollback(release.cluster(), RunTemplates.beforeRuns(release.cluster(), asSeen))) {
+            return Optional.of(unchanged("nothing to roll back: revision " + seen.revision()
+                    + " was itself a rollback, and another command has changed " + stack.name() + " since"));
+        }
+        return begun.or(() -> AcceptedRevisions.rollbackTarget(RunTemplates.beforeRuns(release.cluster(), asSeen))
+                        .map(StackRevision::number))
+                .map(target -> continueTo(release, target));
+    }
+
+    private Optional<Planned> back(Release release) {
+        Optional<Long> begun = Rollbacks.unfinishedTarget(release.stack());
+        if (begun.isPresent()) {
+            return Optional.of(continueTo(release, begun.get()));
+        }
+        if (release.state() == ReleaseState.SETTLED && hasFailedUpdate(release)) {
+            return Optional.of(complete(release, release.revision().number()));
+        }
+        Stack deployed = RunTemplates.beforeRuns(release.cluster(), release.stack());
+        if (isFinishedRollback(release.cluster(), deployed)) {
+            return Optional.of(repeated(deployed));
+        }
+        return toPrevious(release, Scope.RELEASE_AND_UPDATES);
+    }
+
+    private Planned continueTo(Release release, long target) {
+        boolean restoresTarget = release.revision().restores().equals(Optional.of(target))
+                && !(release.revision().origin() instanceof RevisionOrigin.ManualChange);
+        return restoresTarget ? complete(release, target) : toRevision(release.stack(), target);
+    }
+
+    private static boolean hasFailedUpdate(Release release) {
+        return release.services()
+                .anyMatch(service ->
+                        Rollbacks.beforeUnfinishedUpdate(release, service).isPresent()
+                                || Rollbacks.isUndoingUpdate(release, service));
+    }
+
+    /** Nothing has to change, so the client only waits, beside any that is already waiting. */
+    private Planned withoutRevision(Stack stack, long target) {
+        StackRevision current = stack.revisions().getLast();
+        String note;
+        if (target == current.number()) {
+            note = nothingToRollBack(state, stack, current);
+        } else if (Rollbacks.isUnfinished(current)) {
+            note = "continuing the rollback to revision " + target + ", which is revision " + current.number();
+        } else {
+            note = "nothing to roll back: revision " + current.number() + " has restored revision " + target
+                    + " in the meantime";
+        }
+        return unchanged(note);
     }
 
     /** Whether the release has neither a failure to undo, nor an unfinished rollback to continue. */
@@ -115,22 +308,6 @@ public final class StackRollback {
                                 !service.preDeploy() && Release.failure(service).isPresent());
     }
 
-    /** In {@code deploy || rollback}, a refused deploy has left nothing to undo, and the release before it is a good one. */
-    private static Optional<Planned> afterRefusal(RevisionPlanner planner, Release release) {
-        Stack stack = RunTemplates.beforeRuns(release.cluster(), release.stack());
-        StackRevision current = stack.revisions().getLast();
-        Optional<StackRevision> previous = current.restores().isPresent()
-                ? lastDifferentBefore(release.cluster(), stack, current)
-                : AcceptedRevisions.rollbackTarget(stack);
-        String advice = previous.map(
-                        target -> ". To undo revision " + current.number() + " anyway, run: " + command(stack, target))
-                .orElse("");
-        return Optional.of(unchanged(
-                planner,
-                "nothing to roll back: your last deploy of " + stack.name() + " was refused and changed nothing"
-                        + advice));
-    }
-
     /** A plain rollback never returns to a release that was rolled back, so repeating it changes nothing. */
     private static boolean isFinishedRollback(ClusterState state, Stack stack) {
         return stack.current()
@@ -139,17 +316,6 @@ public final class StackRollback {
                         .filter(left -> Rollbacks.source(stack, left) > Rollbacks.source(stack, current)
                                 || haveSameContent(state, current, left)))
                 .isPresent();
-    }
-
-    private static Planned repeated(RevisionPlanner planner, Stack stack) {
-        StackRevision current = stack.revisions().getLast();
-        String advice = lastDifferentBefore(planner.draft.state(), stack, current)
-                .map(older -> ". To go further back, run: " + command(stack, older))
-                .orElse(", and its history has no earlier converged revision that differs");
-        return unchanged(
-                planner,
-                "nothing to roll back: " + stack.name() + " already matches revision "
-                        + current.restores().orElseThrow() + advice);
     }
 
     /** The newest converged revision that differs from the rollback, and is older than what the rollback restored. */
@@ -164,137 +330,6 @@ public final class StackRollback {
 
     private static String command(Stack stack, StackRevision target) {
         return "stackctl rollback --to " + target.number() + " " + stack.name();
-    }
-
-    private static Planned unchanged(RevisionPlanner planner, String note) {
-        long current = planner.draft.revision().orElseThrow().number();
-        return planner.plan(current, current, List.of(note));
-    }
-
-    private static Planned toRevision(RevisionPlanner planner, Stack stack, long number) {
-        for (StackRevision revision : stack.revisions()) {
-            if (revision.number() == number) {
-                return restore(planner, stack, revision);
-            }
-        }
-        List<Long> retained =
-                stack.revisions().stream().map(StackRevision::number).toList();
-        return refused(new Refusal.UnknownRevision(stack.name(), number, retained));
-    }
-
-    /** Other clients may have changed the stack since. A rollback of theirs has done what this one was meant to do. */
-    private static Optional<Planned> backFrom(RevisionPlanner planner, Release release, RollbackIntent.BackFrom seen) {
-        Stack stack = release.stack();
-        Optional<Long> begun = Rollbacks.revision(stack, seen.revision())
-                .filter(_ -> seen.unfinished())
-                .flatMap(revision -> Rollbacks.target(stack, revision))
-                .or(() ->
-                        Rollbacks.revision(stack, seen.revision() + 1).flatMap(next -> Rollbacks.target(stack, next)));
-        if (begun.isEmpty() && seen.revision() == release.revision().number()) {
-            return back(planner, release);
-        }
-        Stack asSeen = stack.withRevisions(stack.revisions().stream()
-                .filter(revision -> revision.number() <= seen.revision())
-                .toList());
-        if (begun.isEmpty()
-                && isFinishedRollback(release.cluster(), RunTemplates.beforeRuns(release.cluster(), asSeen))) {
-            return Optional.of(unchanged(
-                    planner,
-                    "nothing to roll back: revision " + seen.revision()
-                            + " was itself a rollback, and another command has changed " + stack.name() + " since"));
-        }
-        return begun.or(() -> AcceptedRevisions.rollbackTarget(RunTemplates.beforeRuns(release.cluster(), asSeen))
-                        .map(StackRevision::number))
-                .map(target -> continueTo(planner, release, target));
-    }
-
-    private static Optional<Planned> back(RevisionPlanner planner, Release release) {
-        Optional<Long> begun = Rollbacks.unfinishedTarget(release.stack());
-        if (begun.isPresent()) {
-            return Optional.of(continueTo(planner, release, begun.get()));
-        }
-        if (release.state() == ReleaseState.SETTLED && RollbackCompletion.hasFailedUpdate(release)) {
-            return Optional.of(
-                    RollbackCompletion.plan(planner, release, release.revision().number()));
-        }
-        Stack deployed = RunTemplates.beforeRuns(release.cluster(), release.stack());
-        if (isFinishedRollback(release.cluster(), deployed)) {
-            return Optional.of(repeated(planner, deployed));
-        }
-        return toPrevious(planner, release, /* keepsUpdates= */ false);
-    }
-
-    private static Planned continueTo(RevisionPlanner planner, Release release, long target) {
-        boolean restoresTarget = release.revision().restores().equals(Optional.of(target))
-                && !(release.revision().origin() instanceof RevisionOrigin.ManualChange);
-        return restoresTarget
-                ? RollbackCompletion.plan(planner, release, target)
-                : toRevision(planner, release.stack(), target);
-    }
-
-    /** Empty if there is no revision to return to. */
-    private static Optional<Planned> toPrevious(RevisionPlanner planner, Release release, boolean keepsUpdates) {
-        Optional<StackRevision> lastSettled = release.rollbackTarget();
-        return switch (release.on(ReleaseOperation.ROLLBACK)) {
-            case CANCEL -> Optional.of(ReleaseCancellation.abort(planner, release));
-            case UNDO ->
-                // An undo records the old specs in its revision, so a later rollback would lose the kept secrets.
-                lastSettled.map(target -> planner.keepsSecrets()
-                        ? restore(planner, release.stack(), target)
-                        : ReleaseUndo.requested(
-                                planner, release, cause(target), keepsUpdates, KeptServices.none(release)));
-            case RESTORE ->
-                AcceptedRevisions.rollbackTarget(RunTemplates.beforeRuns(release.cluster(), release.stack()))
-                        .map(target -> restore(planner, release.stack(), target));
-            case BEGIN, SUPERSEDE, JOIN, RESIZE, APPLY, REFUSE ->
-                throw new IllegalStateException("no rollback in state " + release.state());
-        };
-    }
-
-    /** Returns every service to the target revision, and removes the services that it lacks. */
-    private static Planned restore(RevisionPlanner planner, Stack stack, StackRevision target) {
-        for (Restoration restoration : Restoration.of(planner.draft.state(), target)) {
-            restoreService(planner, restoration, cause(target));
-        }
-        for (Service extra : planner.unplannedServices()) {
-            boolean nameIsNeeded = planner.draft.services.containsKey(planner.draft.shortName(extra.name()));
-            // Any other service is pruned when the rollback has settled.
-            boolean immediately = extra.preDeploy() || nameIsNeeded;
-            planner.remove(extra, immediately);
-        }
-        planner.draft.refusals.addAll(RecreatedNetworks.since(planner.draft, target));
-        List<Refusal> refusals = planner.check(target.number());
-        if (!refusals.isEmpty()) {
-            return new Planned.Refused(refusals);
-        }
-        ClusterState state = planner.draft.state();
-        if (planner.draft.changes.isEmpty() && isRestoring(state, stack, target)) {
-            return RollbackCompletion.withoutRevision(planner, stack, target.number());
-        }
-        if (planner.draft.changes.isEmpty() && isInEffect(state, stack, target)) {
-            long current = stack.revisions().getLast().number();
-            var warnings = Stream.concat(
-                    Stream.of(nothingToRollBack(state, stack, target)), KeptLabels.warning(state, target).stream());
-            return planner.plan(current, current, warnings.toList()); // Creates no revision.
-        }
-        if (planner.draft.changes.isEmpty() && hasRestoredWithCurrentSecrets(planner, stack, target)) {
-            return Rollbacks.isUnfinished(stack.revisions().getLast())
-                    ? RollbackCompletion.withoutRevision(planner, stack, target.number())
-                    : repeated(planner, stack);
-        }
-        List<Hazard> hazards = RestoredSecrets.ofStack(planner.draft, stack, target);
-        Planned planned = planner.planRestore(stack, target, Optional.empty());
-        return planned instanceof Planned.Accepted(var plan)
-                ? new Planned.Accepted(plan.withHazards(hazards))
-                : planned;
-    }
-
-    private static boolean hasRestoredWithCurrentSecrets(RevisionPlanner planner, Stack stack, StackRevision target) {
-        StackRevision current = stack.revisions().getLast();
-        return planner.keepsSecrets()
-                && current.result() != StackRevision.Result.FAILED
-                && current.restores().equals(Optional.of(target.number()))
-                && current.services().equals(planner.draft.services);
     }
 
     private static boolean isRestoring(ClusterState state, Stack stack, StackRevision target) {
@@ -312,7 +347,7 @@ public final class StackRollback {
         return current.result() == StackRevision.Result.SETTLED && haveSameContent(state, current, revision);
     }
 
-    static boolean haveSameContent(ClusterState state, StackRevision first, StackRevision second) {
+    private static boolean haveSameContent(ClusterState state, StackRevision first, StackRevision second) {
         return specs(state, first).equals(specs(state, second))
                 && new TreeSet<>(first.networks()).equals(new TreeSet<>(second.networks()))
                 && new TreeSet<>(first.secrets()).equals(new TreeSet<>(second.secrets()))
@@ -323,7 +358,7 @@ public final class StackRollback {
         return revision.services().values().stream().map(state::spec).toList();
     }
 
-    static String nothingToRollBack(ClusterState state, Stack stack, StackRevision target) {
+    private static String nothingToRollBack(ClusterState state, Stack stack, StackRevision target) {
         String unchanged = "nothing to roll back: " + stack.name() + " already matches revision " + target.number();
         for (StackRevision other : stack.revisions().reversed()) {
             if (other.result() == StackRevision.Result.SETTLED && !haveSameContent(state, other, target)) {
@@ -334,41 +369,11 @@ public final class StackRollback {
         return unchanged + ", and no converged revision in its history differs";
     }
 
-    private static void restoreService(RevisionPlanner planner, Restoration restoration, RolloutCause cause) {
-        switch (restoration) {
-            case Restoration.AlreadyRestored sameSpec -> {
-                if (ReleaseUndo.isPausedOrInCanary(sameSpec.live())) {
-                    rollBack(planner, sameSpec.live(), sameSpec.key(), cause);
-                } else {
-                    planner.keep(sameSpec.live(), cause, /* requested= */ true);
-                }
-            }
-            case Restoration.NeedsRollback(var name, var live, var key)
-            when planner.withSecrets(planner.draft.state().spec(key))
-                    .equals(planner.draft.state().spec(live)) ->
-                restoreService(planner, new Restoration.AlreadyRestored(name, live, live.spec()), cause);
-            case Restoration.NeedsRollback otherSpec -> rollBack(planner, otherSpec.live(), otherSpec.key(), cause);
-            case Restoration.NeedsCreation removed -> restoreRemoved(planner, removed.key(), cause);
-        }
-    }
-
-    /** A newer service with the same name and mode takes the place of the removed one. */
-    private static void restoreRemoved(RevisionPlanner planner, SpecKey key, RolloutCause cause) {
-        Optional<Service> successor = planner.currentServiceFor(key);
-        if (successor.isEmpty()) {
-            planner.recreate(key, cause);
-            return;
-        }
-        rollBack(planner, successor.get(), key, cause);
-        planner.copyRegistryCredentials(key.service(), successor.get().id());
-    }
-
-    private static void rollBack(RevisionPlanner planner, Service live, SpecKey key, RolloutCause cause) {
-        planner.rollBack(live, key, planner.draft.state().spec(key), cause, /* requested= */ true);
-    }
-
-    private static RolloutCause cause(StackRevision target) {
-        return new RolloutCause.RollbackRequested(Optional.of(target.number()));
+    /** Whether the revision is an automatic rollback that has left a definition or a secret of the failed release in place. */
+    private static boolean isPartialRollback(Release release, StackRevision target) {
+        return release.revision().origin().rollback().isPresent()
+                && release.services().map(release.cluster()::spec).anyMatch(release::usesDefaultAction)
+                && !haveSameContent(release.cluster(), release.revision(), target);
     }
 
     private static Planned unknownStack(ClusterState state, String name) {

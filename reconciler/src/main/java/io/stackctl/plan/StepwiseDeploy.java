@@ -155,7 +155,7 @@ public final class StepwiseDeploy {
         if (current.isEmpty() || !joins(current.get())) {
             long number = current.map(StackRevision::number).orElse(0L) + 1;
             changes.add(new Change.PutStack(
-                    Restoration.revised(before, stack, rollingRevision(call, number, context.now()))));
+                    Revisions.withRestoring(before, stack, rollingRevision(call, number, context.now()))));
             return;
         }
         StackRevision joined =

@@ -20,7 +20,7 @@ import java.util.TreeSet;
 public final class WaitingRevision {
     private final Release release;
     private final ClusterState state;
-    private final RevisionPlanner planner;
+    private final PlanDraft draft;
     private final ServiceTransition transition;
 
     private WaitingRevision(Release release, boolean allServices, Instant now, CreationOrder rolloutStart) {
@@ -32,9 +32,7 @@ public final class WaitingRevision {
             throw new IllegalStateException("a waiting revision must not create IDs");
         };
         var context = new PlanContext(now, noIds, "", "", Optional.empty());
-        this.planner = new RevisionPlanner(
-                PlanDraft.ofRevision(state, release.stack(), new DeployOptions(allServices, true), context),
-                rolloutStart);
+        this.draft = PlanDraft.ofRevision(state, release.stack(), new DeployOptions(allServices, true), context);
         this.transition = new ServiceTransition(
                 state,
                 true,
@@ -57,9 +55,9 @@ public final class WaitingRevision {
                 .orElse(List.of());
         release.owned()
                 .filter(live -> left.contains(live.name()) && !live.stopped() && !live.removing())
-                .forEach(live -> waiting.planner.draft.changes.add(
+                .forEach(live -> waiting.draft.changes.add(
                         LeftSchedules.stop(live, release.revision().number(), now)));
-        waiting.planner.draft.changes.add(new Change.PutStack(
+        waiting.draft.changes.add(new Change.PutStack(
                 Revisions.replaceCurrent(release.stack(), release.revision().withRest(Optional.empty()))));
         return waiting.checkedPlan();
     }
@@ -75,7 +73,7 @@ public final class WaitingRevision {
                 release.service(key.service()).ifPresent(waiting::startOrResume);
             }
         }
-        return waiting.planner.draft.changes.isEmpty() ? waiting.plan() : waiting.checkedPlan();
+        return waiting.draft.changes.isEmpty() ? waiting.plan() : waiting.checkedPlan();
     }
 
     /** Whether the service was stopped after the deploy began. No deploy undoes such a {@code stop}. */
@@ -84,12 +82,13 @@ public final class WaitingRevision {
     }
 
     private Planned checkedPlan() {
-        var refusals = planner.check(release.revision().number());
+        var refusals = RevisionChecks.run(draft, release.revision().number());
         return refusals.isEmpty() ? plan() : new Planned.Refused(refusals);
     }
 
     private Planned plan() {
-        return planner.plan(release.revision().number(), release.revision().number());
+        return new Planned.Accepted(RevisionChecks.plan(
+                draft, release.revision().number(), release.revision().number(), List.of()));
     }
 
     private void apply(SpecKey key) {
@@ -97,14 +96,13 @@ public final class WaitingRevision {
         var found = release.service(key.service());
         if (found.isEmpty()) {
             if (PreDeployDependencies.awaitsCreation(release, key)) {
-                planner.draft.put(
-                        PlannedService.created(planner.draft.newService(key, spec, transition.newRollout(spec)), spec));
+                draft.put(PlannedService.created(draft.newService(key, spec, transition.newRollout(spec)), spec));
             }
             return;
         }
         var live = found.get();
         if (release.revision().origin().skips(live.name())) {
-            planner.draft.keep(live, PlanStep.Keep.Reason.UNCHANGED);
+            draft.keep(live, PlanStep.Keep.Reason.UNCHANGED);
             return;
         }
         var running = state.spec(live);
@@ -116,9 +114,8 @@ public final class WaitingRevision {
             startOrResume(live);
             return;
         }
-        var updated =
-                transition.updated(live, running, wanted, scaled ? planner.draft.nextVersion(live) : key.version());
-        planner.draft.put(PlannedService.changed(
+        var updated = transition.updated(live, running, wanted, scaled ? draft.nextVersion(live) : key.version());
+        draft.put(PlannedService.changed(
                 state,
                 live,
                 staysStopped(live) ? ServiceOperations.stopped(updated, transition.now()) : updated,
@@ -129,11 +126,11 @@ public final class WaitingRevision {
         var spec = state.spec(live);
         boolean ended = EndedSlots.count(state, live, spec, release.revision().at()) > 0;
         if (ended && !transition.resumes(live, spec)) {
-            planner.draft.put(PlannedService.changed(state, live, transition.restarted(live, spec), spec));
+            draft.put(PlannedService.changed(state, live, transition.restarted(live, spec), spec));
         } else if (staysStopped(live) || !(transition.startsStoppedService(live) || transition.resumes(live, spec))) {
-            planner.draft.keep(live, PlanStep.Keep.Reason.UNCHANGED);
+            draft.keep(live, PlanStep.Keep.Reason.UNCHANGED);
         } else {
-            planner.draft.put(PlannedService.changed(
+            draft.put(PlannedService.changed(
                     state,
                     live,
                     transition.startsStoppedService(live)

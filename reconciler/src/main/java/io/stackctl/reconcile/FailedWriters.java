@@ -2,7 +2,7 @@ package io.stackctl.reconcile;
 
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
-import io.stackctl.plan.ReleaseUndo;
+import io.stackctl.plan.FailedRelease;
 import io.stackctl.release.Release;
 import io.stackctl.schedule.SlotTasks;
 import java.time.Duration;
@@ -24,7 +24,7 @@ final class FailedWriters {
                 .map(failure -> failure.at().plus(MAX_WAIT))
                 .max(Comparator.naturalOrder())
                 .orElse(draft.now());
-        List<Task> undecided = draft.now().isBefore(deadline) ? ReleaseUndo.undecidedWriters(release) : List.of();
+        List<Task> undecided = draft.now().isBefore(deadline) ? FailedRelease.undecidedWriters(release) : List.of();
         if (undecided.isEmpty()) {
             return false;
         }

@@ -1,8 +1,8 @@
 package io.stackctl.reconcile;
 
+import io.stackctl.plan.FailedRelease;
 import io.stackctl.plan.Planned;
 import io.stackctl.plan.PreDeployDependencies;
-import io.stackctl.plan.ReleaseCancellation;
 import io.stackctl.plan.WaitingRevision;
 import io.stackctl.release.Release;
 
@@ -19,7 +19,7 @@ final class PreDeployProgress {
                 .findFirst()
                 .or(() -> new PreDeployDependencies(release).failed());
         if (failed.isPresent()) {
-            draft.put(ReleaseCancellation.failed(release, failed.get(), draft.now(), draft.ids()));
+            draft.put(FailedRelease.cancel(release, failed.get(), draft.now(), draft.ids()));
             return;
         }
         var rolloutStart = ReleaseTransitions.afterThisTick(draft);
@@ -29,7 +29,7 @@ final class PreDeployProgress {
         switch (planned) {
             case Planned.Accepted(var plan) -> draft.put(plan.changes());
             case Planned.Refused(var reasons) ->
-                draft.put(ReleaseCancellation.failed(release, reasons.getFirst().message(), draft.now(), draft.ids()));
+                draft.put(FailedRelease.cancel(release, reasons.getFirst().message(), draft.now(), draft.ids()));
         }
     }
 }

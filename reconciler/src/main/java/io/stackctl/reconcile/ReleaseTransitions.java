@@ -7,10 +7,10 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.reason.RolloutCause;
+import io.stackctl.plan.FailedRelease;
 import io.stackctl.plan.Planned;
 import io.stackctl.plan.Pruning;
 import io.stackctl.plan.Refusal;
-import io.stackctl.plan.ReleaseUndo;
 import io.stackctl.release.Release;
 import java.util.ArrayList;
 import java.util.List;
@@ -82,7 +82,7 @@ final class ReleaseTransitions {
     }
 
     private static void rollBack(TickDraft draft, Release release) {
-        switch (ReleaseUndo.automatic(release, draft.now(), draft.ids(), afterThisTick(draft))) {
+        switch (FailedRelease.rollBack(release, draft.now(), draft.ids(), afterThisTick(draft))) {
             case Planned.Accepted(var plan) -> draft.put(plan.changes());
             case Planned.Refused(var reasons) -> draft.put(pauseAfterRefusedRollback(release, reasons));
         }

@@ -87,7 +87,7 @@ class NetworkLifetimeTest {
         var release =
                 Release.of(state, Owners.stack(state, "demo").orElseThrow()).orElseThrow();
 
-        var planned = ReleaseUndo.automatic(
+        var planned = FailedRelease.rollBack(
                 release,
                 Deploys.NOW,
                 deploys.context().ids(),
