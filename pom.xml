@@ -205,6 +205,7 @@
             <reportsDirectory>${project.build.directory}/${stackctl.test.reports}</reportsDirectory>
             <trimStackTrace>false</trimStackTrace>
             <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
+            <excludedEnvironmentVariables>CI</excludedEnvironmentVariables>
             <useModulePath>false</useModulePath>
             <forkedProcessTimeoutInSeconds>${stackctl.test.limit}</forkedProcessTimeoutInSeconds>
             <properties><configurationParameters>${stackctl.test.junit}</configurationParameters></properties>
@@ -227,6 +228,7 @@
             <reportsDirectory>${project.build.directory}/${stackctl.test.reports}</reportsDirectory>
             <trimStackTrace>false</trimStackTrace>
             <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
+            <excludedEnvironmentVariables>CI</excludedEnvironmentVariables>
             <useModulePath>false</useModulePath>
             <forkedProcessTimeoutInSeconds>${stackctl.test.limit}</forkedProcessTimeoutInSeconds>
             <properties><configurationParameters>${stackctl.test.junit}</configurationParameters></properties>

@@ -122,4 +122,14 @@ public record StackRevision(
     public StackRevision withRest(Optional<PendingDeploy> other) {
         return StackRevisionCopy.of(this).rest(other).build();
     }
+
+    /** Adds a sentence about what this automatic rollback has not restored. */
+    public StackRevision withNote(String note) {
+        RevisionOrigin.AutomaticRollback rollback = origin.rollback().orElseThrow();
+        String notes = rollback.notes().isEmpty() ? note : rollback.notes() + "; " + note;
+        return StackRevisionCopy.of(this)
+                .message(message + "; " + note)
+                .origin(rollback.withNotes(notes))
+                .build();
+    }
 }

@@ -4,36 +4,50 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.SecretId;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.StoredSecret;
+import io.stackctl.release.Passwords;
 import io.stackctl.release.SecretChanges;
 import io.stackctl.spec.FileReference;
 import io.stackctl.spec.ServiceSpec;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
 /** Carries the secrets that a stack has now over to the specs and the revision that a rollback restores. */
 final class CurrentSecrets {
     private final PlanDraft draft;
-    private final Predicate<FileReference> restored;
+    private final BiPredicate<String, String> restored;
 
-    /** Only the secrets that {@code restored} accepts return to their earlier values. */
-    CurrentSecrets(PlanDraft draft, Predicate<FileReference> restored) {
+    /** {@code restored} takes the names of a service and of a secret or password variable, and says whether the earlier value returns. */
+    CurrentSecrets(PlanDraft draft, BiPredicate<String, String> restored) {
         this.draft = draft;
         this.restored = restored;
     }
 
-    /** Returns the stored spec with the secrets that a rollback to it gives the service. */
+    /** Returns the stored spec with the secrets and passwords that a rollback to it gives the service. */
     ServiceSpec applyTo(ServiceSpec stored) {
         List<FileReference> secrets = stored.container().secrets().stream()
-                .map(secret -> restored.test(secret)
+                .map(secret -> restored.test(stored.name(), secret.name())
                         ? secret
                         : successor(draft, stored.name(), secret).orElse(secret))
                 .toList();
-        return secrets.equals(stored.container().secrets())
-                ? stored
-                : stored.withContainer(
-                        stored.container().withFiles(secrets, stored.container().configs()));
+        SortedMap<String, String> passwords = currentPasswords(draft, stored);
+        passwords.keySet().removeIf(name -> restored.test(stored.name(), name));
+        return Passwords.with(
+                secrets.equals(stored.container().secrets())
+                        ? stored
+                        : stored.withContainer(stored.container()
+                                .withFiles(secrets, stored.container().configs())),
+                passwords);
+    }
+
+    /** The values that the service has now in place of the spec's passwords. */
+    static SortedMap<String, String> currentPasswords(PlanDraft draft, ServiceSpec spec) {
+        return draft.liveService(spec.name())
+                .map(live -> Passwords.replaced(spec, draft.state().spec(live)))
+                .orElseGet(TreeMap::new);
     }
 
     /** The secret that the service would mount in place of the given one; empty if that is still current. */

@@ -9,8 +9,8 @@ import io.stackctl.cluster.StopCause;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.release.Release;
+import io.stackctl.release.SecretChanges;
 import io.stackctl.rollout.Migrations;
-import io.stackctl.spec.FileReference;
 import io.stackctl.spec.Restart;
 import io.stackctl.spec.Rollout;
 import io.stackctl.spec.ServiceSpec;
@@ -52,14 +52,38 @@ final class DefaultRollback {
         return byDefault && !asked;
     }
 
-    /** Whether a service that uses the secret has failed by itself, and returns to its earlier definition. */
-    boolean restores(FileReference secret, KeptServices kept) {
+    /**
+     * Whether a service gets its earlier secret or password back. The old value may be revoked, and the new one mistyped, so a
+     * service keeps the value with which it works. If it runs with neither, the new one is suspect only where it has failed.
+     */
+    boolean restores(String service, String secret) {
+        Optional<Service> live =
+                release.services().filter(found -> found.name().equals(service)).findFirst();
+        if (live.filter(this::hasFailedItself).isPresent()) {
+            return true;
+        }
+        List<Task> running = live.stream()
+                .flatMap(this::tasks)
+                .filter(task -> task.occupiesSlot() && task.phase() == Phase.RUNNING)
+                .toList();
+        if (!running.isEmpty()) {
+            return running.stream()
+                    .allMatch(task -> SecretChanges.replaced(state.spec(task.spec()), state.spec(live.orElseThrow()))
+                            .anyMatch(secret::equals));
+        }
         return failed.stream()
-                .filter(service -> !kept.contains(service)
-                        && !(Release.failure(service).orElseThrow().cause() instanceof RolloutCause.DependencyFailed))
-                .flatMap(service -> Stream.concat(Stream.of(state.spec(service)), earlierSpec(service).stream()))
-                .flatMap(spec -> spec.container().secrets().stream())
-                .anyMatch(used -> used.name().equals(secret.name()));
+                .filter(this::hasFailedItself)
+                .anyMatch(other -> earlierSpec(other).stream()
+                                .flatMap(earlier -> SecretChanges.replaced(earlier, state.spec(other)))
+                                .anyMatch(secret::equals)
+                        || state.spec(other).container().secrets().stream()
+                                .anyMatch(used -> used.name().equals(secret)));
+    }
+
+    private boolean hasFailedItself(Service live) {
+        return Release.failure(live)
+                .filter(paused -> !(paused.cause() instanceof RolloutCause.DependencyFailed))
+                .isPresent();
     }
 
     /** Present if the service gets its earlier definition, but must not run it. */

@@ -1,11 +1,13 @@
 package io.stackctl.plan;
 
 import io.stackctl.cluster.Change;
+import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.CreationOrder;
 import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Ids;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
+import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.Task;
@@ -14,11 +16,14 @@ import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.cluster.reason.TaskError;
 import io.stackctl.release.Release;
 import io.stackctl.release.ReservedSpecs;
+import io.stackctl.rollout.MigratedSchema;
+import io.stackctl.spec.ServiceSpec;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** Plans what the cluster does by itself when a release fails. */
 public final class FailedRelease {
@@ -43,10 +48,37 @@ public final class FailedRelease {
         return new RollbackPlanner(draft, born).plan(release, target, RollbackPolicy.automatic(release));
     }
 
+    /**
+     * Takes the service out of the running rollback: it gets its new definition again, and the revision says why.
+     *
+     * @param tried whether the old version has failed, rather than found no way to start beside the new one
+     */
+    public static List<Change> keepAfterTrial(
+            MigratedSchema schema, Service live, Progress progress, boolean tried, Instant now) {
+        ClusterState state = schema.state();
+        Stack stack = schema.stack();
+        SpecKey key = schema.failed().specOf(live.id()).orElseThrow();
+        ServiceSpec spec = state.spec(key).withMode(state.spec(live).mode());
+        var context = new PlanContext(now, () -> "unused", "", "", Optional.empty());
+        var draft = PlanDraft.ofRevision(state, stack, new DeployOptions(false, true), context);
+        Service kept = live.back(spec.equals(state.spec(key)) ? key.version() : draft.nextVersion(live), progress, now)
+                .withPrevious(live.version());
+        draft.put(PlannedService.changed(state, live, kept, spec));
+
+        StackRevision rollback = stack.revisions().getLast();
+        var services = new TreeMap<>(rollback.services());
+        services.put(draft.shortName(live.name()), key);
+        String note = KeptServices.notRolledBack(
+                List.of(live.name()),
+                tried ? "its old version failed after the migration" : new KeptServices.Reason.Migrated().text(false));
+        draft.changes.add(new Change.PutStack(
+                Revisions.replaceCurrent(stack, rollback.withServices(services).withNote(note))));
+        return List.copyOf(draft.changes);
+    }
+
     /** The tasks whose end decides whether {@link #rollBack} may return their services to the old image. */
     public static List<Task> undecidedWriters(Release release) {
-        return KeptServices.undecidedWriters(
-                release, RollbackPolicy.automatic(release).caution());
+        return KeptServices.undecidedWriters(release, RollbackPolicy.automatic(release));
     }
 
     /**

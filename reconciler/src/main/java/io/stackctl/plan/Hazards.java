@@ -19,8 +19,9 @@ final class Hazards {
             return List.of();
         }
         var hazards = new ArrayList<Hazard>();
-        boolean goesBack = PreviousCommit.isDeployedBy(draft);
-        if (!goesBack || !PreviousCommit.undoesFailure(draft)) {
+        boolean reverts = Reverts.restoresConvergedSettings(draft);
+        boolean goesBack = reverts || Reverts.deploysPreviousCommit(draft);
+        if (!goesBack || !(reverts || Reverts.undoesFailure(draft))) {
             hazards.addAll(DetachHazards.of(draft));
             hazards.addAll(HostDataHazards.of(draft));
             hazards.addAll(DiscardHazards.of(draft));

@@ -1,22 +1,28 @@
 package io.stackctl.plan;
 
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.RevisionOrigin;
+import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.mount.Mount;
 import io.stackctl.release.Release;
+import io.stackctl.release.Rollbacks;
+import io.stackctl.rollout.MigratedSchema;
+import io.stackctl.rollout.UpdateOrder;
 import io.stackctl.spec.Rollout;
 import io.stackctl.spec.ServiceSpec;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** The services that keep their new definitions when the rest of a release is undone, each with the reason. */
 final class KeptServices {
@@ -32,20 +38,31 @@ final class KeptServices {
 
         record HasRun(boolean isNew) implements Reason {}
 
+        /** A migration has completed, and the old version cannot be tried beside the serving one. */
+        record Migrated() implements Reason {}
+
         record NeededBy(String dependent) implements Reason {}
 
         default boolean protectsData() {
             return this instanceof UpgradedData || this instanceof SharedData;
         }
 
-        default String text() {
+        default String text(boolean plural) {
+            String it = plural ? "them" : "it";
+            String its = plural ? "their" : "its";
             return switch (this) {
-                case UpgradedData(var storage) -> "its new image may have upgraded the files in " + storage;
+                case UpgradedData(var storage) ->
+                    (plural ? "their new images" : "its new image") + " may have upgraded the files in " + storage;
                 case SharedData(var writer, var storage) ->
                     "the new image of " + writer + " may have upgraded the files in " + storage;
-                case Pauses _ -> "its failure_action is pause";
-                case HasRun(boolean isNew) -> isNew ? "it has already started" : "a rollback would run it again";
-                case NeededBy(var dependent) -> dependent + " depends on it";
+                case Pauses _ -> its + " failure_action is pause";
+                case HasRun(boolean isNew) ->
+                    isNew
+                            ? (plural ? "they have" : "it has") + " already started"
+                            : "a rollback would run " + it + " again";
+                case Migrated _ ->
+                    "a migration has run, and " + its + " old version cannot be tried beside the serving one";
+                case NeededBy(var dependent) -> dependent + " depends on " + it;
             };
         }
     }
@@ -58,32 +75,39 @@ final class KeptServices {
     /** By the service's full name. */
     private final SortedMap<String, Reason> reasons = new TreeMap<>();
 
-    private boolean protectsData;
+    private final boolean ignoresFailureAction;
     private boolean preventsUndo;
 
-    private KeptServices(
-            Release release, StackRevision target, RollbackPolicy.Caution caution, boolean presumesUnwritten) {
+    private KeptServices(Release release, StackRevision target, RollbackPolicy policy, boolean presumesUnwritten) {
         this.release = release;
         this.state = release.cluster();
         this.target = target;
+        this.ignoresFailureAction = policy.caution() == RollbackPolicy.Caution.ALL_DATA;
         this.upgraded = new UpgradedStorage(state, target, presumesUnwritten);
-        if (caution != RollbackPolicy.Caution.NONE) {
-            Optional<DefaultRollback> unasked = caution == RollbackPolicy.Caution.UNASKED
+        if (policy.caution() != RollbackPolicy.Caution.NONE) {
+            Optional<DefaultRollback> unasked = policy.caution() == RollbackPolicy.Caution.UNASKED
                     ? Optional.of(new DefaultRollback(release))
                     : Optional.empty();
             keepUpgradedData();
             unasked.ifPresent(this::keepUnasked);
+            if (!policy.isRequested()) {
+                var migrated = new MigratedSchema(state, release.stack(), release.revision(), target);
+                release.services()
+                        .filter(live ->
+                                changes(live) && !isNew(live) && migrated.needsTrial(live) && !canTry(live, migrated))
+                        .forEach(live -> keep(live, new Reason.Migrated()));
+            }
             keepRelated(unasked);
         }
     }
 
-    static KeptServices of(Release release, StackRevision target, RollbackPolicy.Caution caution) {
-        return new KeptServices(release, target, caution, false);
+    static KeptServices of(Release release, StackRevision target, RollbackPolicy policy) {
+        return new KeptServices(release, target, policy, false);
     }
 
     /** The live tasks that alone keep their services from the automatic rollback, although they have written nothing so far. */
-    static List<Task> undecidedWriters(Release release, RollbackPolicy.Caution caution) {
-        var hoped = new KeptServices(release, release.rollbackTarget().orElseThrow(), caution, true);
+    static List<Task> undecidedWriters(Release release, RollbackPolicy policy) {
+        var hoped = new KeptServices(release, release.rollbackTarget().orElseThrow(), policy, true);
         return hoped.upgraded.presumedUnwritten().stream()
                 .filter(task -> !hoped.preventsUndo
                         && release.service(task.service())
@@ -95,7 +119,7 @@ final class KeptServices {
     private void keepUnasked(DefaultRollback rollback) {
         for (Service live : release.services().toList()) {
             ServiceSpec spec = state.spec(live);
-            boolean changed = release.changes(live.id());
+            boolean changed = changes(live);
             if (!changed && Release.failure(live).isEmpty()) {
                 continue;
             }
@@ -105,6 +129,27 @@ final class KeptServices {
                 keep(live, new Reason.HasRun(isNew(live)));
             }
         }
+    }
+
+    /** The trial must leave the serving tasks all that they need, in case they have to stay. */
+    private boolean canTry(Service live, MigratedSchema migrated) {
+        ServiceSpec spec = state.spec(live);
+        ServiceSpec earlier = state.spec(target.specOf(live.id()).orElseThrow());
+        var rollback = new Progress.RolledBack(
+                new RolloutCause.RollbackRequested(Optional.empty()),
+                release.revision().at());
+        return earlier.mode().equals(spec.mode())
+                && earlier.ports().equals(spec.ports())
+                && earlier.networks().equals(spec.networks())
+                && dependencies(release, live).stream().noneMatch(this::isNew)
+                && migrated.protectedTasks(live)
+                        .allMatch(task ->
+                                UpdateOrder.startsFirst(state, live.with(rollback), earlier, task, earlier.rollback()));
+    }
+
+    /** The current revision may itself be a rollback, so this compares with the target. */
+    private boolean changes(Service live) {
+        return !target.specOf(live.id()).equals(release.key(live.id()));
     }
 
     private void keepUpgradedData() {
@@ -124,8 +169,9 @@ final class KeptServices {
     /** Whether the release changes the service, and nobody has allowed its old image to return to its data. */
     private boolean isProtected(Service live) {
         ServiceSpec spec = state.spec(live);
-        return release.changes(live.id())
-                && (release.usesDefaultAction(spec)
+        return changes(live)
+                && (ignoresFailureAction
+                        || release.usesDefaultAction(spec)
                         || (release.requestedAction(spec) != Rollout.OnFailure.ROLLBACK && !isFromDockerClient()));
     }
 
@@ -141,7 +187,7 @@ final class KeptServices {
     private boolean keepIfUpgraded(Service live, ServiceSpec earlier) {
         Optional<Mount> storage = upgraded.of(live, earlier);
         storage.ifPresent(mount -> keep(live, new Reason.UpgradedData(mount.description())));
-        protectsData |= storage.isPresent();
+
         return storage.isPresent();
     }
 
@@ -160,8 +206,7 @@ final class KeptServices {
      * new image. A job or migration needs no such protection from the default rollback, which does not run its old version.
      */
     private void keepSharedData(Optional<DefaultRollback> rollback) {
-        List<Service> changed =
-                release.services().filter(live -> release.changes(live.id())).toList();
+        List<Service> changed = release.services().filter(live -> changes(live)).toList();
         for (Service live : changed) {
             ServiceSpec earlier = target.specOf(live.id()).map(state::spec).orElse(null);
             if (earlier == null
@@ -175,7 +220,6 @@ final class KeptServices {
                 if (contains(writer) || (isProtected(writer) && upgradesFor(writer, live))) {
                     upgraded.sharedWith(writer, earlier).ifPresent(storage -> {
                         keep(live, new Reason.SharedData(writer.name(), storage.description()));
-                        protectsData = true;
                     });
                 }
             }
@@ -191,7 +235,7 @@ final class KeptServices {
     private void keepDependencies(Optional<DefaultRollback> rollback) {
         for (Service kept : release.services().filter(this::contains).toList()) {
             for (Service needed : dependencies(release, kept)) {
-                boolean migrates = release.changes(needed.id())
+                boolean migrates = changes(needed)
                         && rollback.filter(found -> found.runsOnce(needed) && !found.hasBegun(kept))
                                 .isPresent();
                 if (isNew(needed) || migrates) {
@@ -246,21 +290,38 @@ final class KeptServices {
     }
 
     /** Says why the services are kept, and how to roll them back. */
-    String explanation() {
-        var parts = new ArrayList<String>();
-        for (Map.Entry<String, Reason> kept :
-                reasons.entrySet().stream().limit(MAX_EXPLAINED).toList()) {
-            parts.add("service " + kept.getKey() + " is not rolled back, because "
-                    + kept.getValue().text());
+    Refusal.Declined explanation() {
+        var byReason = new TreeMap<Reason, List<String>>(Comparator.comparing(reason -> reason.text(false)));
+        reasons.forEach((name, reason) ->
+                byReason.computeIfAbsent(reason, _ -> new ArrayList<>()).add(name));
+        String text = byReason.entrySet().stream()
+                        .limit(MAX_EXPLAINED)
+                        .map(group -> notRolledBack(
+                                group.getValue(),
+                                group.getKey().text(group.getValue().size() > 1)))
+                        .collect(Collectors.joining("; "))
+                + (byReason.size() > MAX_EXPLAINED ? "; further services are not either" : "");
+        String command = Rollbacks.command(release.stack(), target);
+        if (reasons.values().stream().anyMatch(Reason::protectsData)) {
+            return new Refusal.Declined(
+                    text + "; x-concurrent: true on the mount would allow that",
+                    Optional.of(new Refusal.Declined.WayBack("If the old image can use those files, run", command)));
         }
-        if (reasons.size() > MAX_EXPLAINED) {
-            parts.add("the same holds for " + (reasons.size() - MAX_EXPLAINED) + " more");
-        }
-        if (protectsData) {
-            parts.add(
-                    "x-concurrent: true on the mount would allow that. If the old image can use those files, run: stackctl rollback --to "
-                            + target.number() + " " + release.stack().name());
-        }
-        return String.join("; ", parts);
+        return new Refusal.Declined(
+                text,
+                Optional.of(new Refusal.Declined.WayBack("If it can use the new schema, run", command))
+                        .filter(_ -> reasons.containsValue(new Reason.Migrated())));
+    }
+
+    static String notRolledBack(List<String> services, String reason) {
+        return subject(services) + (services.size() == 1 ? " is" : " are") + " not rolled back, because " + reason;
+    }
+
+    /** Names the first few services, as the subject of a sentence. */
+    static String subject(List<String> services) {
+        int omitted = services.size() - MAX_EXPLAINED;
+        return (services.size() == 1 ? "service " : "services ")
+                + services.stream().limit(MAX_EXPLAINED).collect(Collectors.joining(", "))
+                + (omitted > 0 ? " and " + omitted + " more" : "");
     }
 }

@@ -330,11 +330,18 @@ public sealed interface Refusal {
         }
     }
 
-    /** Everything that a rollback would undo has to keep its new definition, for the reasons in {@code explanation}. */
-    record KeepsDefinitions(String explanation) implements Refusal {
+    /** A rollback leaves a release in place, because undoing it could do harm, or the caller may mean another. */
+    record Declined(String reason, Optional<WayBack> wayBack) implements Refusal {
+        /** The command that undoes the release all the same, and the words that introduce it. */
+        public record WayBack(String purpose, String command) {
+            public String text() {
+                return purpose + ": " + command;
+            }
+        }
+
         @Override
         public String message() {
-            return explanation;
+            return reason + wayBack.map(way -> ". " + way.text()).orElse("");
         }
     }
 

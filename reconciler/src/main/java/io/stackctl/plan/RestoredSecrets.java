@@ -6,6 +6,7 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.release.AcceptedRevisions;
+import io.stackctl.release.Passwords;
 import io.stackctl.release.Release;
 import io.stackctl.release.Rollbacks;
 import io.stackctl.release.SecretChanges;
@@ -19,18 +20,62 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds the replaced secrets that a rollback brings back. If the replacement had converged, that is a hazard: the old value
+ * Finds the replaced secrets and password variables that a rollback brings back. If the replacement had converged, that is a hazard: the old value
  * may have leaked, but the restored version may not work with the new one.
  */
 final class RestoredSecrets {
-    private record Restored(PlannedService service, FileReference secret) {}
+    /** A secret or a password variable whose earlier value the service gets back. */
+    private sealed interface Restored {
+        PlannedService service();
+
+        String name();
+
+        /** Whether the spec has that earlier value. */
+        boolean isIn(ServiceSpec spec);
+
+        /** Whether the revision, in which the service has {@code spec}, has another value in its place. */
+        boolean isReplacedIn(ClusterState state, StackRevision revision, Optional<ServiceSpec> spec);
+    }
+
+    private record Secret(PlannedService service, FileReference secret) implements Restored {
+        @Override
+        public String name() {
+            return secret.name();
+        }
+
+        @Override
+        public boolean isIn(ServiceSpec spec) {
+            return SecretChanges.mounts(spec, secret);
+        }
+
+        @Override
+        public boolean isReplacedIn(ClusterState state, StackRevision revision, Optional<ServiceSpec> spec) {
+            return spec.flatMap(later -> SecretChanges.successor(later, secret))
+                    .or(() -> CurrentSecrets.successorIn(state, revision, secret))
+                    .isPresent();
+        }
+    }
+
+    private record Password(PlannedService service, String name) implements Restored {
+        @Override
+        public boolean isIn(ServiceSpec spec) {
+            return Passwords.of(spec).containsKey(name)
+                    && !Passwords.replaced(service.spec(), spec).containsKey(name);
+        }
+
+        @Override
+        public boolean isReplacedIn(ClusterState state, StackRevision revision, Optional<ServiceSpec> spec) {
+            return spec.filter(
+                            later -> Passwords.replaced(service.spec(), later).containsKey(name))
+                    .isPresent();
+        }
+    }
 
     private RestoredSecrets() {}
 
     /** Names every secret that the planned rollback returns to an earlier value, whether or not that is a hazard. */
     static Optional<String> note(PlanDraft draft) {
-        return SecretChanges.restoredNote(
-                restored(draft).map(found -> found.secret().name()).toList());
+        return SecretChanges.restoredNote(restored(draft).map(Restored::name).toList());
     }
 
     /** The hazards of returning a whole stack to {@code target}. */
@@ -38,7 +83,7 @@ final class RestoredSecrets {
         Stream<String> names = restored(draft)
                 .filter(found -> isReplacedByRelease(draft.state(), stack, target, found)
                         || isReplacedByUpdate(draft.state(), stack, found))
-                .map(found -> found.secret().name());
+                .map(Restored::name);
         String pending = draft.options().allowPending() ? " --allow-pending" : "";
         return hazards(names, "stackctl rollback --to " + target.number() + pending, stack.name());
     }
@@ -58,18 +103,21 @@ final class RestoredSecrets {
     private static Stream<Restored> restored(PlanDraft draft) {
         return draft.planned.stream()
                 .filter(PlannedService::rollsBack)
-                .flatMap(service -> service.spec().container().secrets().stream()
-                        .filter(secret -> CurrentSecrets.successor(
-                                        draft, service.spec().name(), secret)
-                                .isPresent())
-                        .map(secret -> new Restored(service, secret)));
+                .flatMap(service -> Stream.<Restored>concat(
+                        service.spec().container().secrets().stream()
+                                .filter(secret -> CurrentSecrets.successor(
+                                                draft, service.spec().name(), secret)
+                                        .isPresent())
+                                .map(secret -> new Secret(service, secret)),
+                        CurrentSecrets.currentPasswords(draft, service.spec()).keySet().stream()
+                                .map(name -> new Password(service, name))));
     }
 
     /** A value that the last converged revision uses again does not count. */
     private static boolean isReplacedByRelease(ClusterState state, Stack stack, StackRevision target, Restored found) {
         boolean inUse = AcceptedRevisions.last(stack.revisions())
                 .flatMap(accepted -> specIn(state, accepted, found))
-                .filter(spec -> SecretChanges.mounts(spec, found.secret()))
+                .filter(found::isIn)
                 .isPresent();
         long restoredDeploy = Rollbacks.source(stack, target);
         return !inUse
@@ -78,10 +126,7 @@ final class RestoredSecrets {
                                 && (Rollbacks.source(stack, revision) > restoredDeploy
                                         || (revision.number() > target.number()
                                                 && revision.origin().rollback().isPresent())))
-                        .anyMatch(later -> specIn(state, later, found)
-                                .flatMap(spec -> SecretChanges.successor(spec, found.secret()))
-                                .or(() -> CurrentSecrets.successorIn(state, later, found.secret()))
-                                .isPresent());
+                        .anyMatch(later -> found.isReplacedIn(state, later, specIn(state, later, found)));
     }
 
     /** Whether a converged {@code service update} has replaced the secret since the current revision. */
@@ -92,7 +137,7 @@ final class RestoredSecrets {
                 .isPresent();
         return settled
                 && specIn(state, stack.revisions().getLast(), found)
-                        .filter(released -> SecretChanges.mounts(released, found.secret()))
+                        .filter(found::isIn)
                         .isPresent();
     }
 
@@ -107,7 +152,8 @@ final class RestoredSecrets {
     private static List<Hazard> hazards(Stream<String> secrets, String command, String subject) {
         var hazards = new ArrayList<Hazard>();
         for (String name : secrets.collect(Collectors.toCollection(TreeSet::new))) {
-            String harm = "secret " + name + " would return to a value that was replaced, and that may have leaked";
+            String harm = "secret " + name
+                    + " would return to a value that was replaced, and that may have leaked or been revoked";
             hazards.add(new Hazard(Hazard.Kind.SECRET, name, harm, List.of()));
         }
         if (!hazards.isEmpty()) {

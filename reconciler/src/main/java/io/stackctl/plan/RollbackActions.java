@@ -58,11 +58,11 @@ final class RollbackActions {
         this.policy = policy;
         this.unasked =
                 policy.caution() == Caution.UNASKED ? Optional.of(new DefaultRollback(release)) : Optional.empty();
-        this.kept = KeptServices.of(release, target, policy.caution());
+        this.kept = KeptServices.of(release, target, policy);
         this.secrets = new CurrentSecrets(
                 draft,
-                secret ->
-                        unasked.map(rollback -> rollback.restores(secret, kept)).orElse(!policy.keepsSecrets()));
+                (service, secret) -> unasked.map(rollback -> rollback.restores(service, secret))
+                        .orElse(!policy.keepsSecrets()));
         switch (policy.scope()) {
             case STACK -> decideAll(this::restore);
             case RELEASE, RELEASE_AND_UPDATES -> decideAll(this::undo);

@@ -1,5 +1,6 @@
 package io.stackctl.plan;
 
+import io.stackctl.release.RollbackPurpose;
 import java.util.List;
 
 /**
@@ -8,11 +9,11 @@ import java.util.List;
  * @param allowPending whether to accept tasks that no known node can run
  * @param keepSecrets whether the services keep the secrets that they have now
  * @param accepted the tokens of the accepted hazards
- * @param followsRefusal whether the same client's latest deploy of the stack was refused a short time ago
  */
 public record RollbackOptions(
-        boolean allowPending, boolean keepSecrets, List<String> accepted, boolean followsRefusal) {
-    public static final RollbackOptions DEFAULT = new RollbackOptions(false, false, List.of(), false);
+        boolean allowPending, boolean keepSecrets, List<String> accepted, RollbackPurpose purpose) {
+    public static final RollbackOptions DEFAULT =
+            new RollbackOptions(false, false, List.of(), new RollbackPurpose.Latest());
 
     public RollbackOptions {
         accepted = List.copyOf(accepted);

@@ -54,11 +54,11 @@ final class RollbackPlanner {
         var actions = new RollbackActions(draft, release, target, policy);
         KeptServices kept = actions.kept();
         if (!kept.isEmpty()) {
-            revision.note(kept.explanation());
+            revision.note(kept.explanation().message());
         }
         actions.all().forEach(action -> apply(action, policy.cause()));
         if (kept.preventsUndo() || (!kept.isEmpty() && draft.changes.isEmpty())) {
-            return new Planned.Refused(List.of(new Refusal.KeepsDefinitions(kept.explanation())));
+            return new Planned.Refused(List.of(kept.explanation()));
         }
         pauseHeldBack(actions.all());
         if (policy.scope() == Scope.STACK) {

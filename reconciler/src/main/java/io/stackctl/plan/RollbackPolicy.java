@@ -29,8 +29,10 @@ record RollbackPolicy(Scope scope, Caution caution, RolloutCause cause, boolean 
     /** Which services may keep their new definitions; see {@link KeptServices}. */
     enum Caution {
         NONE,
-        /** Those whose data an old image could hurt. */
+        /** Those whose data an old image could hurt, unless their failure action is an explicit {@code rollback}. */
         DATA,
+        /** The same, even if their failure action allows it, because the release need not have failed. */
+        ALL_DATA,
         /** Nobody has asked for the rollback, so it must neither repeat work nor harm a service that runs well. */
         UNASKED
     }

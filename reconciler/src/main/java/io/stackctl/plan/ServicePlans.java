@@ -276,7 +276,7 @@ public final class ServicePlans {
             ClusterState state, Service live, SpecKey key, boolean keepSecrets, PlanContext context) {
         var spec = state.spec(key);
         var draft = draft(state, spec, live.stack(), true, context);
-        ServiceSpec wanted = new CurrentSecrets(draft, _ -> !keepSecrets).applyTo(spec);
+        ServiceSpec wanted = new CurrentSecrets(draft, (_, _) -> !keepSecrets).applyTo(spec);
         var cause = new RolloutCause.RollbackRequested(Optional.empty());
         planner(draft).apply(new RollbackAction.Restore(live, key, wanted, cause, false, Optional.empty()), cause);
         References.missing(state, wanted)

@@ -13,12 +13,11 @@ import io.stackctl.release.Release;
 import io.stackctl.release.ReleaseOperation;
 import io.stackctl.release.ReleaseState;
 import io.stackctl.release.RollbackIntent;
+import io.stackctl.release.RollbackPurpose;
 import io.stackctl.release.Rollbacks;
 import io.stackctl.release.RunTemplates;
-import io.stackctl.spec.ServiceSpec;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** Chooses the target and the policy for {@code rollback} and {@code abort}, or finds that there is nothing to do. */
@@ -26,6 +25,10 @@ public final class StackRollback {
     private final ClusterState state;
     private final Release current;
     private final RollbackOptions options;
+
+    /** For a rollback of the whole stack that names no revision. */
+    private final Caution caution;
+
     private final PlanDraft draft;
     private final RollbackPlanner planner;
 
@@ -33,6 +36,7 @@ public final class StackRollback {
         this.state = current.cluster();
         this.current = current;
         this.options = options;
+        this.caution = options.purpose() instanceof RollbackPurpose.Previous ? Caution.ALL_DATA : Caution.NONE;
         this.draft =
                 PlanDraft.ofRevision(state, current.stack(), new DeployOptions(true, options.allowPending()), context);
         this.planner =
@@ -46,7 +50,12 @@ public final class StackRollback {
     public static Planned plan(
             ClusterState state, String name, Optional<Long> to, boolean allowPending, PlanContext context) {
         RollbackIntent intent = to.isPresent() ? new RollbackIntent.ToRevision(to.get()) : new RollbackIntent.Back();
-        return forIntent(state, name, intent, new RollbackOptions(allowPending, false, List.of(), false), context);
+        return forIntent(
+                state,
+                name,
+                intent,
+                new RollbackOptions(allowPending, false, List.of(), new RollbackPurpose.Latest()),
+                context);
     }
 
     public static Planned forIntent(
@@ -61,21 +70,43 @@ public final class StackRollback {
                         new Refusal.NothingToGoBackTo(name, stack.revisions().size() > 1)));
     }
 
+    /** What a rollback that named no revision has left of the release, once its plan is applied. The command must then not exit with code 0. */
+    public static Optional<Refusal.Declined> remainder(ClusterState state, String name) {
+        return Owners.stack(state, name)
+                .flatMap(stack -> Release.of(state, stack))
+                .flatMap(release -> new MeantRelease(release).remainder());
+    }
+
     /** Empty if there is no revision to return to. */
     private Optional<Planned> choose(RollbackIntent intent) {
         return switch (intent) {
-            case RollbackIntent.ToRevision(long number) -> Optional.of(toRevision(current.stack(), number));
+            case RollbackIntent.ToRevision(long number) -> Optional.of(toRevision(number, Caution.NONE));
             case RollbackIntent.Abort _ -> toPrevious(current, Scope.RELEASE);
-            case RollbackIntent.Back _ when options.followsRefusal() && isSound(current) -> afterRefusal(current);
-            case RollbackIntent.BackFrom _ when options.followsRefusal() && isSound(current) -> afterRefusal(current);
-            case RollbackIntent.Back _ -> sparingData(current).or(() -> back(current));
-            case RollbackIntent.BackFrom seen -> sparingData(current).or(() -> backFrom(current, seen));
+            case RollbackIntent.Back _ ->
+                leave(new RollbackIntent.BackFrom(current.revision().number(), false));
+            case RollbackIntent.BackFrom seen -> leave(seen);
         };
     }
 
-    private Planned plan(Release release, StackRevision target, Scope scope, Caution caution) {
+    /** The caller names no revision, so the rollback must be sure which release is meant, and must not claim to have removed one that stays. */
+    private Optional<Planned> leave(RollbackIntent.BackFrom seen) {
+        var meant = new MeantRelease(current);
+        Optional<Refusal.Declined> doubt = meant.doubt(options.purpose(), seen.revision());
+        if (doubt.isPresent()) {
+            return doubt.map(StackRollback::refused);
+        }
+        Optional<Refusal.Declined> remainder = meant.remainder().or(meant::laterUpdate);
+        if (remainder.isEmpty() || current.state() != ReleaseState.SETTLED || Rollbacks.hasFailedUpdate(current)) {
+            return sparingData(current).or(() -> backFrom(current, seen));
+        }
+        return options.purpose() instanceof RollbackPurpose.Previous
+                ? meant.restored().map(target -> restore(target, caution))
+                : remainder.map(StackRollback::refused);
+    }
+
+    private Planned plan(Release release, StackRevision target, Scope scope, Caution chosen) {
         return planner.plan(
-                release, target, RollbackPolicy.requested(scope, caution, target.number(), options.keepSecrets()));
+                release, target, RollbackPolicy.requested(scope, chosen, target.number(), options.keepSecrets()));
     }
 
     private Planned unchanged(String... notes) {
@@ -89,11 +120,12 @@ public final class StackRollback {
             // An undo records the old specs in its revision, so a later rollback would lose the kept secrets.
             case UNDO ->
                 release.rollbackTarget()
-                        .map(target ->
-                                options.keepSecrets() ? restore(target) : plan(release, target, undone, Caution.NONE));
+                        .map(target -> options.keepSecrets()
+                                ? restore(target, caution)
+                                : plan(release, target, undone, Caution.NONE));
             case RESTORE ->
                 AcceptedRevisions.rollbackTarget(RunTemplates.beforeRuns(state, release.stack()))
-                        .map(this::restore);
+                        .map(target -> restore(target, caution));
             case BEGIN, SUPERSEDE, JOIN, RESIZE, APPLY, REFUSE ->
                 throw new IllegalStateException("no rollback in state " + release.state());
         };
@@ -130,8 +162,8 @@ public final class StackRollback {
     }
 
     /** Returns every service to the target, but creates no revision if the stack is there already, or on its way. */
-    private Planned restore(StackRevision target) {
-        Planned planned = plan(current, target, Scope.STACK, Caution.NONE);
+    private Planned restore(StackRevision target, Caution chosen) {
+        Planned planned = plan(current, target, Scope.STACK, chosen);
         // The only change of a rollback that touches no service is its revision.
         if (planned instanceof Planned.Refused || draft.changes.size() > 1) {
             return planned;
@@ -176,55 +208,43 @@ public final class StackRollback {
             return Optional.empty();
         }
         Optional<Long> restored = Rollbacks.target(stack, revision);
-        if (restored.isPresent() ? restored.get() != target.number() : !release.undecided()) {
+        boolean converged = release.state() == ReleaseState.SETTLED;
+        if (restored.isPresent() ? restored.get() != target.number() : converged) {
             return Optional.empty();
         }
-        KeptServices kept = KeptServices.of(release, target, Caution.DATA);
+        Caution spared = caution == Caution.NONE ? Caution.DATA : caution;
+        KeptServices kept = KeptServices.of(
+                release, target, RollbackPolicy.requested(Scope.RELEASE_AND_UPDATES, spared, target.number(), false));
         if (kept.isEmpty() && !isPartialRollback(release, target)) {
             return Optional.empty();
         }
-        if (!release.undecided()) {
-            String advice = kept.isEmpty()
-                    ? "To restore the rest of it too, run: " + command(stack, target)
-                    : "Note that " + kept.explanation();
-            return hasFailedUpdate(current)
+        if (converged) {
+            return Rollbacks.hasFailedUpdate(current)
                     ? Optional.empty()
                     : Optional.of(unchanged("nothing to roll back: " + stack.name()
-                            + " has already returned to revision " + target.number() + ". " + advice));
+                            + " has already returned to revision " + target.number()
+                            + ". To restore the rest of it too, run: " + Rollbacks.command(stack, target)));
         }
         if (restored.isPresent() && release.services().noneMatch(RollbackActions::isPausedOrInCanary)) {
             return Optional.of(withoutRevision(stack, target.number()));
         }
-        return Optional.of(plan(release, target, Scope.RELEASE_AND_UPDATES, Caution.DATA));
-    }
-
-    /** In {@code deploy || rollback}, a refused deploy has left nothing to undo, and the release before it is a good one. */
-    private Optional<Planned> afterRefusal(Release release) {
-        Stack stack = RunTemplates.beforeRuns(release.cluster(), release.stack());
-        StackRevision current = stack.revisions().getLast();
-        Optional<StackRevision> previous = current.restores().isPresent()
-                ? lastDifferentBefore(release.cluster(), stack, current)
-                : AcceptedRevisions.rollbackTarget(stack);
-        String advice = previous.map(
-                        target -> ". To undo revision " + current.number() + " anyway, run: " + command(stack, target))
-                .orElse("");
-        return Optional.of(unchanged("nothing to roll back: your last deploy of " + stack.name()
-                + " was refused and changed nothing" + advice));
+        return Optional.of(plan(release, target, Scope.RELEASE_AND_UPDATES, spared));
     }
 
     private Planned repeated(Stack stack) {
         StackRevision current = stack.revisions().getLast();
-        String advice = lastDifferentBefore(state, stack, current)
-                .map(older -> ". To go further back, run: " + command(stack, older))
+        String advice = Rollbacks.lastDifferentBefore(state, stack, current)
+                .map(older -> ". To go further back, run: " + Rollbacks.command(stack, older))
                 .orElse(", and its history has no earlier converged revision that differs");
         return unchanged("nothing to roll back: " + stack.name() + " already matches revision "
                 + current.restores().orElseThrow() + advice);
     }
 
-    private Planned toRevision(Stack stack, long number) {
+    private Planned toRevision(long number, Caution chosen) {
+        Stack stack = current.stack();
         for (StackRevision revision : stack.revisions()) {
             if (revision.number() == number) {
-                return restore(revision);
+                return restore(revision, chosen);
             }
         }
         List<Long> retained =
@@ -247,7 +267,7 @@ public final class StackRollback {
                 .filter(revision -> revision.number() <= seen.revision())
                 .toList());
         if (begun.isEmpty()
-                && isFinishedRollback(release.cluster(), RunTemplates.beforeRuns(release.cluster(), asSeen))) {
+                && Rollbacks.isFinished(release.cluster(), RunTemplates.beforeRuns(release.cluster(), asSeen))) {
             return Optional.of(unchanged("nothing to roll back: revision " + seen.revision()
                     + " was itself a rollback, and another command has changed " + stack.name() + " since"));
         }
@@ -261,11 +281,11 @@ public final class StackRollback {
         if (begun.isPresent()) {
             return Optional.of(continueTo(release, begun.get()));
         }
-        if (release.state() == ReleaseState.SETTLED && hasFailedUpdate(release)) {
+        if (release.state() == ReleaseState.SETTLED && Rollbacks.hasFailedUpdate(release)) {
             return Optional.of(complete(release, release.revision().number()));
         }
         Stack deployed = RunTemplates.beforeRuns(release.cluster(), release.stack());
-        if (isFinishedRollback(release.cluster(), deployed)) {
+        if (Rollbacks.isFinished(release.cluster(), deployed)) {
             return Optional.of(repeated(deployed));
         }
         return toPrevious(release, Scope.RELEASE_AND_UPDATES);
@@ -274,14 +294,7 @@ public final class StackRollback {
     private Planned continueTo(Release release, long target) {
         boolean restoresTarget = release.revision().restores().equals(Optional.of(target))
                 && !(release.revision().origin() instanceof RevisionOrigin.ManualChange);
-        return restoresTarget ? complete(release, target) : toRevision(release.stack(), target);
-    }
-
-    private static boolean hasFailedUpdate(Release release) {
-        return release.services()
-                .anyMatch(service ->
-                        Rollbacks.beforeUnfinishedUpdate(release, service).isPresent()
-                                || Rollbacks.isUndoingUpdate(release, service));
+        return restoresTarget ? complete(release, target) : toRevision(target, caution);
     }
 
     /** Nothing has to change, so the client only waits, beside any that is already waiting. */
@@ -299,44 +312,11 @@ public final class StackRollback {
         return unchanged(note);
     }
 
-    /** Whether the release has neither a failure to undo, nor an unfinished rollback to continue. */
-    private static boolean isSound(Release release) {
-        return release.revision().result() != StackRevision.Result.FAILED
-                && Rollbacks.unfinishedTarget(release.stack()).isEmpty()
-                && release.owned()
-                        .noneMatch(service ->
-                                !service.preDeploy() && Release.failure(service).isPresent());
-    }
-
-    /** A plain rollback never returns to a release that was rolled back, so repeating it changes nothing. */
-    private static boolean isFinishedRollback(ClusterState state, Stack stack) {
-        return stack.current()
-                .filter(current -> current.restores().isPresent() && current.result() == StackRevision.Result.SETTLED)
-                .flatMap(current -> AcceptedRevisions.rollbackTarget(stack)
-                        .filter(left -> Rollbacks.source(stack, left) > Rollbacks.source(stack, current)
-                                || haveSameContent(state, current, left)))
-                .isPresent();
-    }
-
-    /** The newest converged revision that differs from the rollback, and is older than what the rollback restored. */
-    private static Optional<StackRevision> lastDifferentBefore(
-            ClusterState state, Stack stack, StackRevision rollback) {
-        return stack.revisions().reversed().stream()
-                .filter(other -> other.result() == StackRevision.Result.SETTLED
-                        && Rollbacks.source(stack, other) < Rollbacks.source(stack, rollback)
-                        && !haveSameContent(state, other, rollback))
-                .findFirst();
-    }
-
-    private static String command(Stack stack, StackRevision target) {
-        return "stackctl rollback --to " + target.number() + " " + stack.name();
-    }
-
     private static boolean isRestoring(ClusterState state, Stack stack, StackRevision target) {
         StackRevision current = stack.revisions().getLast();
         return Rollbacks.isUnfinished(current)
                 && current.restores().equals(Optional.of(target.number()))
-                && haveSameContent(state, current, target);
+                && Rollbacks.haveSameContent(state, current, target);
     }
 
     private static boolean isInEffect(ClusterState state, Stack stack, StackRevision revision) {
@@ -344,26 +324,15 @@ public final class StackRollback {
         if (current.number() == revision.number()) {
             return revision.result() != StackRevision.Result.FAILED && !revision.awaitsPreDeploy();
         }
-        return current.result() == StackRevision.Result.SETTLED && haveSameContent(state, current, revision);
-    }
-
-    private static boolean haveSameContent(ClusterState state, StackRevision first, StackRevision second) {
-        return specs(state, first).equals(specs(state, second))
-                && new TreeSet<>(first.networks()).equals(new TreeSet<>(second.networks()))
-                && new TreeSet<>(first.secrets()).equals(new TreeSet<>(second.secrets()))
-                && new TreeSet<>(first.configs()).equals(new TreeSet<>(second.configs()));
-    }
-
-    private static List<ServiceSpec> specs(ClusterState state, StackRevision revision) {
-        return revision.services().values().stream().map(state::spec).toList();
+        return current.result() == StackRevision.Result.SETTLED && Rollbacks.haveSameContent(state, current, revision);
     }
 
     private static String nothingToRollBack(ClusterState state, Stack stack, StackRevision target) {
         String unchanged = "nothing to roll back: " + stack.name() + " already matches revision " + target.number();
         for (StackRevision other : stack.revisions().reversed()) {
-            if (other.result() == StackRevision.Result.SETTLED && !haveSameContent(state, other, target)) {
+            if (other.result() == StackRevision.Result.SETTLED && !Rollbacks.haveSameContent(state, other, target)) {
                 return unchanged + ". The last converged revision that differs is " + other.number()
-                        + "; restore it with: " + command(stack, other);
+                        + "; restore it with: " + Rollbacks.command(stack, other);
             }
         }
         return unchanged + ", and no converged revision in its history differs";
@@ -373,7 +342,7 @@ public final class StackRollback {
     private static boolean isPartialRollback(Release release, StackRevision target) {
         return release.revision().origin().rollback().isPresent()
                 && release.services().map(release.cluster()::spec).anyMatch(release::usesDefaultAction)
-                && !haveSameContent(release.cluster(), release.revision(), target);
+                && !Rollbacks.haveSameContent(release.cluster(), release.revision(), target);
     }
 
     private static Planned unknownStack(ClusterState state, String name) {

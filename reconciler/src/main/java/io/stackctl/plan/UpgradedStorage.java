@@ -92,6 +92,12 @@ public final class UpgradedStorage {
                                 .anyMatch(task -> task.shouldRun() && !mount.isOriginalFor(task)));
     }
 
+    /** Whether these tasks of {@code spec} may have written the data of {@code earlier} with another image. For clients, which lack the state. */
+    public static boolean isWrittenBy(List<Task> tasks, ServiceSpec spec, ServiceSpec earlier) {
+        return atRisk(spec, earlier)
+                .anyMatch(mount -> tasks.stream().anyMatch(task -> mayHaveStarted(task) && mount.mayBeWrittenBy(task)));
+    }
+
     private static Stream<Mount> atRisk(ServiceSpec current, ServiceSpec earlier) {
         return hasSameImage(current, earlier) ? Stream.empty() : common(current, earlier);
     }

@@ -30,6 +30,7 @@ final class Handover {
             if (next.alive()
                     && canStopOld(draft, service, old, next)
                     && gate.allowsHandover(old, next)
+                    && !RollbackTrial.holds(draft, service, old)
                     && !NamespaceJoins.holdsMove(draft, service, old, next)) {
                 draft.put(TaskShutdown.begin(draft, old, Desired.SHUTDOWN));
             }

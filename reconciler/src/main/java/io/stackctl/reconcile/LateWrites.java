@@ -7,6 +7,7 @@ import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
 import io.stackctl.rollout.ExclusiveResources;
+import io.stackctl.rollout.UpdateOrder;
 import io.stackctl.schedule.SlotTasks;
 import io.stackctl.spec.ServiceSpec;
 import java.util.Optional;
@@ -58,7 +59,7 @@ final class LateWrites implements Stage {
 
     /** The node of the replacement waits for this decision, because it has seen the same data. */
     private static boolean mustNotOverlap(ServiceSpec next, ServiceSpec outgoing, Task old) {
-        return Replacement.hasAnonymousData(next, outgoing, old)
+        return UpdateOrder.hasAnonymousData(next, outgoing, old)
                 || (next.update().orderUnset()
                         && next.rollback().orderUnset()
                         && ExclusiveResources.mounts(next, outgoing, old).stream()

@@ -10,16 +10,10 @@ import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskId;
-import io.stackctl.mount.Mount;
-import io.stackctl.mount.Mounts;
-import io.stackctl.rollout.DefaultOrder;
-import io.stackctl.rollout.SlotUpdates;
+import io.stackctl.rollout.UpdateOrder;
 import io.stackctl.schedule.Constraints;
 import io.stackctl.schedule.SlotTasks;
-import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.Rollout;
-import io.stackctl.spec.ServiceSpec;
-import io.stackctl.spec.archive.ArchiveConfigs;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -70,31 +64,8 @@ final class Replacement {
                         .isPresent();
     }
 
-    /** Whether the replacement runs beside the old task. */
     static boolean startsFirst(TickDraft draft, Service service, Task old, Rollout policy) {
-        ServiceSpec spec = draft.spec(service);
-        Rollout.Order order = policy.orderUnset()
-                ? new DefaultOrder(draft.state(), service, spec).of(old).order()
-                : spec.order(policy);
-        return order == Rollout.Order.START_FIRST
-                // No task starts beside a leased one, even if the update removes the lease.
-                && draft.spec(old).timings().lease().isEmpty()
-                && !hasAnonymousData(draft.spec(service), draft.spec(old), old)
-                && !Mounts.hasUnobservedData(spec, draft.spec(old), old)
-                && !SlotUpdates.keepsSingleWriter(service, draft.spec(service), draft.spec(old), old.slot())
-                // A new volume takes over the old task's writable copy of uploaded files, so that task must have
-                // stopped.
-                && !ArchiveConfigs.mountsVolumeOverWritableCopy(
-                        draft.spec(service).container(), draft.spec(old).container());
-    }
-
-    /** Whether a task of {@code next} would take over data from an anonymous volume, which the file never asked two tasks to share. */
-    static boolean hasAnonymousData(ServiceSpec next, ServiceSpec outgoing, Task old) {
-        return !old.status().writtenStorage().isEmpty()
-                && AnonymousVolumes.takesOver(next, outgoing)
-                && Mounts.of(next, old).stream()
-                        .anyMatch(mount ->
-                                mount.place() == Mount.Place.ANONYMOUS && mount.hasDataOf(old) && !mount.concurrent());
+        return UpdateOrder.startsFirst(draft.state(), service, draft.spec(service), old, policy);
     }
 
     /**

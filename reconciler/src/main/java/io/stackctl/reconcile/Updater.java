@@ -29,6 +29,9 @@ final class Updater implements Stage {
                 case Progress.Settled _, Progress.RolledBack _ -> updateSkippedSlots(draft, service);
                 case Progress.Paused paused -> RollbackRecovery.run(draft, service, paused);
             }
+            if (service.progress().isUnfinishedRollback()) {
+                draft.state().services().get(service.id()).ifPresent(updated -> RollbackTrial.judge(draft, updated));
+            }
         }
     }
 

@@ -208,6 +208,17 @@ public record Release(ClusterState cluster, Stack stack, StackRevision revision)
                 : Optional.empty();
     }
 
+    /** Whether the service's rollout has failed, or has had a failed task. A deploy can time out before those pause it. */
+    public static boolean isFailing(ClusterState state, Service service) {
+        return failure(service).isPresent()
+                || (service.progress() instanceof Progress.Rolling
+                        && state.tasks()
+                                .of(service.id())
+                                .values()
+                                .anyMatch(task -> task.version().equals(service.version())
+                                        && task.phase().failure()));
+    }
+
     /**
      * Whether a service of the last settled revision was removed before the release settled, because a later deploy
      * gave its published port to another service. A rollback recreates such a service, but not one that an operator

@@ -10,6 +10,7 @@ import io.stackctl.cluster.reason.RevisionOrigin;
 import io.stackctl.spec.ServiceSpec;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -139,10 +140,9 @@ public final class Rollbacks {
      */
     public static Optional<SpecKey> beforeUnfinishedUpdate(Release release, Service service) {
         boolean updating = direction(service).equals(Optional.of(Progress.Direction.FORWARD));
-        boolean manual = release.key(service.id())
-                .filter(key -> differsFrom(release, service, key))
-                .isPresent();
-        if (!updating || !manual || release.revision().origin().skips(service.name())) {
+        if (!updating
+                || !isChangedByHand(release, service)
+                || release.revision().origin().skips(service.name())) {
             return Optional.empty();
         }
         return service.previous()
@@ -199,12 +199,56 @@ public final class Rollbacks {
                 .flatMap(key -> state.specs().get(key).stream())
                 .anyMatch(converged -> spec.keepsTasksOf(converged)
                         || (release.get().revision().restores().isPresent()
-                                && withSecretsOf(converged, spec).keepsTasksOf(converged)));
+                                && SecretChanges.withSecretsOf(converged, spec).keepsTasksOf(converged)));
     }
 
-    /** A rollback that keeps the current secrets still restores the converged version. */
-    private static ServiceSpec withSecretsOf(ServiceSpec converged, ServiceSpec spec) {
-        return spec.withContainer(spec.container()
-                .withFiles(converged.container().secrets(), spec.container().configs()));
+    /** A plain rollback never returns to a release that was rolled back, so repeating it changes nothing. */
+    public static boolean isFinished(ClusterState state, Stack stack) {
+        return stack.current()
+                .filter(current -> current.restores().isPresent() && current.result() == StackRevision.Result.SETTLED)
+                .flatMap(current -> AcceptedRevisions.rollbackTarget(stack)
+                        .filter(left ->
+                                source(stack, left) > source(stack, current) || haveSameContent(state, current, left)))
+                .isPresent();
+    }
+
+    /** The newest converged revision that differs from the rollback, and is older than what the rollback restored. */
+    public static Optional<StackRevision> lastDifferentBefore(ClusterState state, Stack stack, StackRevision rollback) {
+        return stack.revisions().reversed().stream()
+                .filter(other -> other.result() == StackRevision.Result.SETTLED
+                        && source(stack, other) < source(stack, rollback)
+                        && !haveSameContent(state, other, rollback))
+                .findFirst();
+    }
+
+    /** Whether both revisions name equal specs, and the same networks, secrets and configs. */
+    public static boolean haveSameContent(ClusterState state, StackRevision first, StackRevision second) {
+        return specs(state, first).equals(specs(state, second))
+                && new TreeSet<>(first.networks()).equals(new TreeSet<>(second.networks()))
+                && new TreeSet<>(first.secrets()).equals(new TreeSet<>(second.secrets()))
+                && new TreeSet<>(first.configs()).equals(new TreeSet<>(second.configs()));
+    }
+
+    /** Whether a manual update since the revision has not converged, or is being undone. */
+    public static boolean hasFailedUpdate(Release release) {
+        return release.services()
+                .anyMatch(service ->
+                        beforeUnfinishedUpdate(release, service).isPresent() || isUndoingUpdate(release, service));
+    }
+
+    private static List<ServiceSpec> specs(ClusterState state, StackRevision revision) {
+        return revision.services().values().stream().map(state::spec).toList();
+    }
+
+    /** Whether the service runs something else than the revision names, apart from restarts and scaling. */
+    public static boolean isChangedByHand(Release release, Service service) {
+        return release.key(service.id())
+                .filter(key -> differsFrom(release, service, key))
+                .isPresent();
+    }
+
+    /** The command that restores the revision whatever the stack's state is. */
+    public static String command(Stack stack, StackRevision target) {
+        return "stackctl rollback --to " + target.number() + " " + stack.name();
     }
 }

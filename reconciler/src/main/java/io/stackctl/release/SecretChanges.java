@@ -35,11 +35,24 @@ public final class SecretChanges {
                         other.name(), other.version(), secret.target(), secret.uid(), secret.gid(), secret.mode()));
     }
 
-    /** The names of the secrets of {@code earlier} that {@code later} has replaced. */
+    /** The names of the secrets and password variables of {@code earlier} that {@code later} has replaced. */
     public static Stream<String> replaced(ServiceSpec earlier, ServiceSpec later) {
-        return earlier.container().secrets().stream()
-                .filter(secret -> successor(later, secret).isPresent())
-                .map(FileReference::name);
+        return Stream.concat(
+                earlier.container().secrets().stream()
+                        .filter(secret -> successor(later, secret).isPresent())
+                        .map(FileReference::name),
+                Passwords.replaced(earlier, later).keySet().stream());
+    }
+
+    /** Returns {@code spec} with the secrets and passwords that {@code source} has in place of its own. */
+    public static ServiceSpec withSecretsOf(ServiceSpec source, ServiceSpec spec) {
+        List<FileReference> secrets = spec.container().secrets().stream()
+                .map(secret -> successor(source, secret).orElse(secret))
+                .toList();
+        return Passwords.with(
+                spec.withContainer(
+                        spec.container().withFiles(secrets, spec.container().configs())),
+                Passwords.replaced(spec, source));
     }
 
     /** Says that a rollback restores the named secrets; empty if there are none. */

@@ -4,7 +4,9 @@ import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
+import io.stackctl.cluster.reason.RevisionOrigin;
 import io.stackctl.cluster.reason.RolloutCause;
+import io.stackctl.plan.UpgradedStorage;
 import io.stackctl.release.AcceptedRevisions;
 import io.stackctl.release.Release;
 import io.stackctl.release.Rollbacks;
@@ -25,10 +27,11 @@ public final class RecoveryHints {
         if (current == null) {
             return List.of();
         }
-        if (current.result() == StackRevision.Result.PAUSED
-                && services.stream().anyMatch(service -> wasKept(current, service))) {
-            return List.of(
-                    new NextStep("Deploy a fix, or roll everything back with", "stackctl abort " + stack.name()));
+        Optional<StackRevision> converged = AcceptedRevisions.rollbackTarget(stack)
+                .filter(_ -> services.stream().anyMatch(service -> isSpared(current, service)));
+        if (current.result() == StackRevision.Result.PAUSED && converged.isPresent()) {
+            return List.of(new NextStep(
+                    "Deploy a fix, or roll everything back with", Rollbacks.command(stack, converged.get())));
         }
         Optional<Long> target = Rollbacks.unfinishedTarget(stack);
         if (target.isPresent()) {
@@ -45,16 +48,28 @@ public final class RecoveryHints {
                 .toList();
     }
 
-    /** Whether a default rollback has left the failed service as it is, which a plain {@code rollback} may do too. */
-    private static boolean wasKept(StackRevision current, ServiceState service) {
-        return Release.failure(service.service())
-                .filter(paused ->
-                        !paused.isPausedRollback() && !service.service().preDeploy())
-                .filter(paused ->
-                        current.onFailure().isEmpty() && service.spec().update().onFailureUnset())
-                .filter(paused -> paused.cause() instanceof RolloutCause.RollbackRefused
-                        || current.restores().isPresent())
-                .isPresent();
+    /** Whether a plain {@code rollback} may leave the failed service as it is, because the default one has, or its data is at risk. */
+    private static boolean isSpared(StackRevision current, ServiceState service) {
+        Progress.Paused paused = Release.failure(service.service()).orElse(null);
+        if (paused == null
+                || paused.isPausedRollback()
+                || service.service().preDeploy()
+                || current.origin() instanceof RevisionOrigin.DockerApi) {
+            return false;
+        }
+        return (paused.cause() instanceof RolloutCause.RollbackRefused
+                        && current.onFailure().isEmpty()
+                        && service.spec().update().onFailureUnset())
+                || current.restores().isPresent()
+                || service.previousSpec()
+                        .filter(earlier -> UpgradedStorage.isWrittenBy(
+                                service.tasks().stream()
+                                        .filter(task -> task.version()
+                                                .equals(service.service().version()))
+                                        .toList(),
+                                service.spec(),
+                                earlier))
+                        .isPresent();
     }
 
     static NextStep serviceRollback(String service) {

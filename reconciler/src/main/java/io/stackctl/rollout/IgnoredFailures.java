@@ -4,17 +4,24 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
+import io.stackctl.cluster.SpecKey;
+import io.stackctl.cluster.SpecVersion;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.Task;
 import io.stackctl.release.Release;
 import io.stackctl.release.Rollbacks;
+import io.stackctl.release.SecretChanges;
+import io.stackctl.spec.ContainerSpec;
+import io.stackctl.spec.FileReference;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.Restart;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.archive.ArchiveConfigs;
 import io.stackctl.spec.project.ProjectLifecycle;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * An old migration may refuse the schema that a newer one has left, which must not fail a rollback. The leader marks such
@@ -52,6 +59,7 @@ public final class IgnoredFailures {
                         .filter(release -> hasUnprovenSpec(release, service) || hasNeverSucceeded(release, service))
                         .isPresent();
         if (unproven
+                || !followsNewerCode(state, service, rollback)
                 || rollback.filter(release -> Rollbacks.returnsToNewestDeploy(release.stack()))
                         .isPresent()) {
             return false;
@@ -64,6 +72,58 @@ public final class IgnoredFailures {
         // The schema stays ahead until the next release, and a start or a restart runs the migration again.
         return (inRollback || rollback.isPresent())
                 && (Migrations.isMigration(state, service) || looksLikeMigration(state, service, ended));
+    }
+
+    /**
+     * Whether the service ran, or was meant to run, another image, command or project file since the version that it has
+     * again. Only then can a newer schema explain its failure; a revoked password cannot be ignored.
+     */
+    private static boolean followsNewerCode(ClusterState state, Service service, Optional<Release> rollback) {
+        ServiceSpec spec = state.spec(service);
+        Stream<Optional<SpecKey>> released = rollback.stream().flatMap(release -> {
+            long restored =
+                    Rollbacks.target(release.stack(), release.revision()).orElseThrow();
+            return release.stack().revisions().stream()
+                    .filter(later -> later.number() > restored)
+                    .map(later -> later.services().values().stream()
+                            .filter(key -> state.spec(key).name().equals(service.name()))
+                            .findFirst());
+        });
+        // A rollback of the service alone names no revision, but the newer version's tasks and spec remain.
+        Stream<Optional<SpecKey>> own = state.specs()
+                .keys()
+                .filter(key -> rollback.isEmpty()
+                        && key.service().equals(service.id())
+                        && key.version().compareTo(earliestVersion(state, service)) > 0)
+                .map(Optional::of);
+        return Stream.concat(released, own)
+                .anyMatch(key -> key.map(state::spec)
+                        .filter(newer -> code(newer).equals(code(spec)))
+                        .isEmpty());
+    }
+
+    /** A rollback that keeps the current secrets gives the restored spec a new version. */
+    private static SpecVersion earliestVersion(ClusterState state, Service service) {
+        ServiceSpec spec = state.spec(service);
+        return state.specs()
+                .keys()
+                .filter(key -> key.service().equals(service.id())
+                        && SecretChanges.withSecretsOf(spec, state.spec(key)).keepsTasksOf(spec))
+                .map(SpecKey::version)
+                .min(Comparator.naturalOrder())
+                .orElse(service.version());
+    }
+
+    private static List<Object> code(ServiceSpec spec) {
+        ContainerSpec container = spec.container();
+        List<FileReference> files = container.configs().stream()
+                .filter(config -> ProjectLifecycle.applies(spec) || ArchiveConfigs.isArchive(config))
+                .toList();
+        return List.of(
+                container.image(),
+                container.command().entrypoint(),
+                container.command().arguments(),
+                files);
     }
 
     /**

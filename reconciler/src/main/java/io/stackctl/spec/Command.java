@@ -54,6 +54,10 @@ public record Command(
         this(entrypoint, arguments, environment, workingDirectory, user, groups, tty, openStdin, init, Hooks.NONE);
     }
 
+    public Command withEnvironment(List<String> other) {
+        return new Command(entrypoint, arguments, other, workingDirectory, user, groups, tty, openStdin, init, hooks);
+    }
+
     /** Shows only the number of environment variables, because their values may be passwords. */
     @Override
     public String toString() {

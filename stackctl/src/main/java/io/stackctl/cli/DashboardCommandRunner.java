@@ -17,6 +17,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeMap;
 
 /** Runs the commands of the dashboard's actions, with the same connection options as the dashboard. */
 record DashboardCommandRunner(CommandContext context) implements CommandRunner {
@@ -36,7 +37,10 @@ record DashboardCommandRunner(CommandContext context) implements CommandRunner {
         options.certificate = context.globals().certificate;
         var condition = new ConditionalChange(seen);
         var connector = new ConditionalConnector(context.connector(), condition);
-        var childContext = new CommandContext(terminal, context.environment(), context.clock(), connector, options);
+        // A person presses the button, whatever has started the dashboard.
+        var environment = new TreeMap<>(context.environment());
+        environment.remove(CommandContext.PIPELINE_VARIABLE);
+        var childContext = new CommandContext(terminal, environment, context.clock(), connector, options);
         childContext.reserveStderr();
         var hazards = new ArrayList<Hazard>();
         int code = Stackctl.run(childContext, hazards, line.toArray(String[]::new));

@@ -538,7 +538,7 @@ class ProjectServicesTest {
         run(0, UP);
         run(7, UP + " --plan 0123456789abcdef");
         run(0, "run -d tool");
-        assertThat(run(0, "rollback shop").err()).contains("was refused");
+        assertThat(run(8, "rollback shop").err()).contains("was refused");
     }
 
     @Test

@@ -3,10 +3,14 @@ package io.stackctl.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.cluster.Change;
 import io.stackctl.cluster.Grant;
+import io.stackctl.cluster.Progress;
+import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.StoredSecret;
+import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.fixtures.Await;
 import io.stackctl.node.agent.ProcessCluster;
 import io.stackctl.node.store.LogFormat;
@@ -18,6 +22,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -118,7 +123,7 @@ class UndoTest {
         run(code, option == null ? refused : refused + " " + option);
 
         for (int attempt = 0; attempt < 2; attempt++) {
-            assertThat(run(0, "rollback shop")).contains("was refused", "stackctl rollback --to 1 shop");
+            assertThat(run(8, "rollback shop")).contains("was refused", "stackctl rollback --to 1 shop");
         }
         assertThat(current().number()).isEqualTo(2);
 
@@ -131,7 +136,7 @@ class UndoTest {
         run(0, deploy("app:2", "first"));
         failToReachTheCluster();
 
-        assertThat(runWithCache(0, "rollback shop")).contains("was refused", "stackctl rollback --to 1 shop");
+        assertThat(runWithCache(8, "rollback shop")).contains("was refused", "stackctl rollback --to 1 shop");
         assertThat(current().number()).isEqualTo(2);
 
         runWithCache(0, deploy("app:2", "first"));
@@ -153,7 +158,7 @@ class UndoTest {
         run(0, deploy("app:2", "first"));
         runWithCache(1, "deploy --project -c " + Files.writeString(directory.resolve("broken.yml"), "name: [shop"));
 
-        assertThat(runWithCache(0, "rollback shop")).contains("was refused");
+        assertThat(runWithCache(8, "rollback shop")).contains("was refused");
         assertThat(current().number()).isEqualTo(2);
     }
 
@@ -188,6 +193,243 @@ class UndoTest {
                 .contains("was refused");
         run(0, "rollback shop");
         assertThat(web().image()).isEqualTo("app:1");
+    }
+
+    @Test
+    void aPipelineUndoesOnlyTheReleaseOfItsOwnCommit() throws IOException {
+        run(0, jobOf('b'), deploy("app:2", "first"));
+
+        assertThat(run(8, jobOf('c'), "rollback shop"))
+                .contains("not of this job's commit", "stackctl rollback --to 1 shop");
+        assertThat(web().image()).isEqualTo("app:2");
+
+        for (int attempt = 0; attempt < 2; attempt++) {
+            run(0, jobOf('b'), "rollback shop");
+            assertThat(web().image()).isEqualTo("app:1");
+        }
+    }
+
+    @Test
+    void aPipelineUndoesAFailedReleaseOfAnyCommit() throws IOException {
+        run(4, jobOf('b'), deploy("missing:1", "first") + " --on-failure pause");
+
+        run(0, jobOf('c'), "rollback shop");
+
+        assertThat(web().image()).isEqualTo("app:1");
+    }
+
+    @Test
+    void theFailureOfAServiceThatTheReleaseDidNotChangeIsNoReasonToUndoIt() throws IOException {
+        String services = """
+        services:
+          web: {image: 'app:%d', deploy: {update_config: {monitor: 1ms}}}
+          helper: {image: 'app:1', deploy: {update_config: {monitor: 1ms}}}
+        """;
+        Path file = directory.resolve("two.yml");
+        String deploy = "deploy --resolve-image never -c " + file + " two";
+        Files.writeString(file, services.formatted(1));
+        run(0, jobOf('a'), deploy);
+        Files.writeString(file, services.formatted(2));
+        run(0, jobOf('b'), deploy);
+        Service helper = cluster.state()
+                .services()
+                .values()
+                .filter(service -> service.name().equals("two_helper"))
+                .findFirst()
+                .orElseThrow();
+        var failure = new RolloutCause.TasksNotStarted(1, Optional.empty());
+        cluster.commitElsewhere(new Change.PutService(helper.with(new Progress.Paused(
+                Progress.Direction.FORWARD, failure, cluster.state().at()))));
+
+        assertThat(run(8, jobOf('c'), "rollback two")).contains("has not failed");
+    }
+
+    @Test
+    void aJobWhoseReleaseServesAgainIsNotToldThatItIsGone() throws IOException {
+        run(0, jobOf('b'), deploy("app:2", "first"));
+        run(3, jobOf('c'), deploy("missing:1", "first"));
+
+        run(0, jobOf('c'), "rollback shop");
+
+        assertThat(run(8, jobOf('b'), "rollback shop")).contains("stackctl rollback --to 1 shop");
+        assertThat(web().image()).isEqualTo("app:2");
+    }
+
+    @Test
+    void theRefusalOfAnotherJobDoesNotStopARollbackAfterASmokeTest() throws IOException {
+        run(0, jobOf('b'), deploy("app:2", "first"));
+        run(1, jobOf('c'), deploy("app:3", "first", "imagee: typo"));
+
+        run(8, jobOf('c'), "rollback shop");
+        run(0, jobOf('b'), "rollback shop");
+
+        assertThat(web().image()).isEqualTo("app:1");
+    }
+
+    @Test
+    void previousGoesBackOnceWhoeverAsksAndWhateverWasRefused() throws IOException {
+        run(0, deploy("app:2", "first"));
+        run(0, deploy("app:3", "first"));
+        run(1, deploy("app:3", "first", "imagee: typo"));
+
+        for (int attempt = 0; attempt < 2; attempt++) {
+            run(0, jobOf('c'), "rollback --to previous shop");
+            assertThat(web().image()).isEqualTo("app:2");
+        }
+        assertThat(run(1, "rollback --to last shop")).contains("--to must be previous");
+    }
+
+    @Test
+    void aRepeatedRollbackDoesNotPassOverALaterManualUpdate() throws IOException {
+        run(0, deploy("app:2", "first"));
+        run(0, "rollback shop");
+        run(0, "service update --no-resolve-image --image app:3 shop_web");
+
+        run(0, printedCommand(run(8, "rollback shop"), "To restore"));
+
+        assertThat(web().image()).isEqualTo("app:1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", " --detach"})
+    void aRollbackThatSparesADatabaseSaysSoWithItsExitCode(String option) throws IOException {
+        String services = """
+        services:
+          web: {image: 'app:%1$d', deploy: {update_config: {monitor: 1ms}, rollback_config: {monitor: 1ms}}}
+          db: {image: 'app:%1$d', volumes: ['data:/data'], deploy: {update_config: {monitor: 1ms}, rollback_config: {monitor: 1ms}}}
+        volumes: {data: {}}
+        """;
+        for (int version = 1; version <= 2; version++) {
+            run(
+                    0,
+                    "deploy --resolve-image never -c "
+                            + Files.writeString(directory.resolve("data.yml"), services.formatted(version)) + " other");
+        }
+
+        String output = run(8, "rollback --to previous other" + option);
+
+        assertThat(output).contains("the rollback is incomplete: service other_db still runs");
+        run(0, printedCommand(output, "To restore revision 1 completely"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "rollback shop, DB_PASSWORD, %s, true",
+        "rollback shop, db_passwd, %s, false",
+        "rollback shop, DATABASE_URL, postgres://app:%s@db/app, true",
+        "service rollback shop_web, DB_PASSWORD, %s, true",
+        "service rollback shop_web, DATABASE_URL, redis://:%s@cache, false"
+    })
+    void aReplacedPasswordIsGuardedLikeASecret(String command, String name, String value, boolean keep)
+            throws IOException {
+        String setting = "environment: ['" + name + "=" + value + "']";
+        run(0, deploy("app:1", "first", setting.formatted("revoked")));
+        run(0, deploy("app:2", "first", setting.formatted("rotated")));
+
+        String refusal = run(8, command);
+        assertThat(refusal).contains("--accept secret:" + name).doesNotContain("rotated", ":revoked", "=revoked");
+        run(0, printedCommand(refusal, keep ? "To keep" : "To restore"));
+
+        assertThat(web().image()).isEqualTo("app:1");
+        assertThat(web().command().environment())
+                .containsExactly(name + "=" + value.formatted(keep ? "rotated" : "revoked"));
+        run(0, "rollback --keep-secrets --to " + current().number() + " shop");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "COMMIT_HASH=aaa, COMMIT_HASH=bbb",
+        "URL=db://app:same@one, URL=db://app:same@two",
+        "OTHER=1, PASSWORD=added",
+        "PASSWORD=removed, OTHER=1"
+    })
+    void otherVariablesMeetNoHazard(String earlier, String later) throws IOException {
+        run(0, deploy("app:1", "first", "environment: ['" + earlier + "']"));
+        run(0, deploy("app:2", "first", "environment: ['" + later + "']"));
+
+        run(0, "rollback shop");
+
+        assertThat(web().command().environment()).containsExactly(earlier);
+    }
+
+    @Test
+    void theDefaultRollbackRestoresAPasswordOnlyWhereItHasFailed() throws IOException {
+        String services = """
+        x-all: &all {environment: ['DB_PASSWORD=%s'], deploy: {update_config: {monitor: 1ms}, rollback_config: {monitor: 1ms}}}
+        services:
+          web: {<<: *all, image: 'app:%d'}
+          worker: {<<: *all, image: '%s', depends_on: {web: {condition: service_healthy}}}
+        """;
+        Path file = directory.resolve("two.yml");
+        String deploy = "deploy --resolve-image never -c " + file + " two";
+        Files.writeString(file, services.formatted("revoked", 1, "app:1"));
+        run(0, deploy);
+        Files.writeString(file, services.formatted("rotated", 2, "missing:1"));
+
+        run(3, deploy);
+        run(0, "rollback two");
+
+        assertThat(container("two_web").image()).isEqualTo("app:1");
+        assertThat(container("two_web").command().environment()).containsExactly("DB_PASSWORD=rotated");
+        assertThat(container("two_worker").command().environment()).containsExactly("DB_PASSWORD=revoked");
+    }
+
+    @Test
+    void aRevertOfAFailedReleaseMeetsNoHazard() throws IOException {
+        String services = """
+        services:
+          web: {image: 'app:%d', volumes: [%s], deploy: {update_config: {monitor: 1ms}}}
+          worker: {image: '%s', depends_on: {web: {condition: service_healthy}}, deploy: {update_config: {monitor: 1ms}}}
+        volumes: {thumbnails: {}}
+        """;
+        Path file = directory.resolve("two.yml");
+        String deploy = "deploy --on-failure pause --resolve-image never -c " + file + " two";
+        Files.writeString(file, services.formatted(1, "", "app:1"));
+        run(0, deploy);
+        Files.writeString(file, services.formatted(2, "'thumbnails:/thumbnails'", "missing:1"));
+        run(4, deploy);
+
+        Files.writeString(file, services.formatted(3, "", "app:1"));
+        assertThat(run(8, deploy)).contains("detach:two_thumbnails");
+        Files.writeString(file, services.formatted(1, "", "app:1"));
+        run(0, deploy);
+    }
+
+    @Test
+    void abortAndStatusFindTheProject() throws IOException {
+        run(0, "deploy --resolve-image never -c " + directory.resolve("shop.yml") + " other");
+        run(4, deploy("missing:1", "first") + " --on-failure pause");
+        var inProject =
+                Map.of("COMPOSE_FILE", directory.resolve("shop.yml").toString(), "COMPOSE_PROJECT_NAME", "shop");
+
+        assertThat(run(4, inProject, "status"))
+                .contains("Cause:", "stackctl rollback shop")
+                .doesNotContain("other");
+        run(0, inProject, "abort");
+        run(0, inProject, "status --wait");
+
+        var undeployed =
+                Map.of("COMPOSE_FILE", directory.resolve("shop.yml").toString(), "COMPOSE_PROJECT_NAME", "absent");
+        assertThat(run(0, undeployed, "status")).contains("shop", "other");
+    }
+
+    /** Checks out a commit, and returns the variables of its job. */
+    private Map<String, String> jobOf(char digit) throws IOException {
+        Files.writeString(
+                Files.createDirectories(directory.resolve(".git")).resolve("HEAD"),
+                String.valueOf(digit).repeat(40));
+        return Map.of(
+                "CI", "true", "COMPOSE_FILE", directory.resolve("shop.yml").toString());
+    }
+
+    private ContainerSpec container(String name) {
+        var state = cluster.state();
+        return state.spec(state.services()
+                        .values()
+                        .filter(service -> service.name().equals(name))
+                        .findFirst()
+                        .orElseThrow())
+                .container();
     }
 
     @Test
@@ -336,8 +578,7 @@ class UndoTest {
     }
 
     private ContainerSpec web() {
-        var state = cluster.state();
-        return state.spec(state.services().values().findFirst().orElseThrow()).container();
+        return container("shop_web");
     }
 
     private String deploy(String image, String secret) throws IOException {

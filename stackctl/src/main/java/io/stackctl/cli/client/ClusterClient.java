@@ -25,6 +25,7 @@ import io.stackctl.cluster.Stack;
 import io.stackctl.plan.Consent;
 import io.stackctl.plan.RollbackOptions;
 import io.stackctl.release.RollbackIntent;
+import io.stackctl.release.RollbackPurpose;
 import io.stackctl.schedule.Capacity;
 import io.stackctl.wire.LockHolder;
 import io.stackctl.wire.TrustCodec;
@@ -230,12 +231,11 @@ public final class ClusterClient implements AutoCloseable {
     }
 
     /** Tells the leader that a deploy has changed nothing. It is tried once, because the command is about to fail anyway. */
-    public void noteRefusedDeploy(String stack, Duration timeout) {
+    public void noteRefusedDeploy(String stack, Optional<String> commit, Duration timeout) {
+        var request = NoteRefusedDeployRequest.newBuilder().setStack(stack);
+        commit.ifPresent(request::setGitRevision);
         try {
-            control(timeout)
-                    .noteRefusedDeploy(NoteRefusedDeployRequest.newBuilder()
-                            .setStack(stack)
-                            .build());
+            control(timeout).noteRefusedDeploy(request.build());
         } catch (StatusRuntimeException _) {
             // The manager is older or unavailable, or the client may not deploy. The deploy's own error matters more.
         }
@@ -249,7 +249,6 @@ public final class ClusterClient implements AutoCloseable {
                 .setName(stack)
                 .setAllowPending(options.allowPending())
                 .setKeepSecrets(options.keepSecrets())
-                .setFollowsRefusal(options.followsRefusal())
                 .addAllAccept(options.accepted())
                 .setAuthor(author)
                 .setMessage(message);
@@ -259,6 +258,12 @@ public final class ClusterClient implements AutoCloseable {
             case RollbackIntent.BackFrom(long revision, boolean unfinished) ->
                 request.setSeenRevision(revision).setSeenUnfinished(unfinished);
             case RollbackIntent.Back _ -> {}
+        }
+        switch (options.purpose()) {
+            case RollbackPurpose.Previous _ -> request.setPrevious(true);
+            case RollbackPurpose.RefusedDeploy _ -> request.setFollowsRefusal(true);
+            case RollbackPurpose.OwnRelease(var commit) -> commit.ifPresent(request.setPipeline(true)::setGitRevision);
+            case RollbackPurpose.Latest _ -> {}
         }
         var result = Calls.withRetries(() -> ResponseMessages.rollbackResult(control(Limits.CALL_TIMEOUT)
                 .rollbackStack(request.setLockToken(lock.token()).build())));

@@ -111,7 +111,10 @@ public final class ResponseMessages {
     static Responses.RollbackResult rollbackResult(DeployReply reply) throws DecodeException {
         return new Responses.RollbackResult(
                 deployResult(reply),
-                reply.hasRollbackPlan() ? Optional.of(preview(reply.getRollbackPlan())) : Optional.empty());
+                reply.hasRollbackPlan() ? Optional.of(preview(reply.getRollbackPlan())) : Optional.empty(),
+                Optional.of(new Responses.RollbackResult.Remainder(
+                                reply.getRemainder(), reply.getRemainderAdviceList()))
+                        .filter(left -> !left.reason().isEmpty()));
     }
 
     static Responses.Preview preview(PlanMessage reply) throws DecodeException {

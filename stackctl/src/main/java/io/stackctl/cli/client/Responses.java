@@ -48,7 +48,10 @@ public final class Responses {
     }
 
     /** A rollback that has begun. Managers up to version 1.4 send no {@code rehearsed} plan. */
-    public record RollbackResult(DeployResult started, Optional<Preview> rehearsed) {
+    public record RollbackResult(DeployResult started, Optional<Preview> rehearsed, Optional<Remainder> remainder) {
+        /** The services that stay on the release, and the lines that say how to roll them back. */
+        public record Remainder(String reason, List<String> advice) {}
+
         /** Only the rehearsed steps say whether a lack of room overrides start-first. */
         public Expectation expectation() {
             Expectation planned = started.expectation();

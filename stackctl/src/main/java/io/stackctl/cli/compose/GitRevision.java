@@ -1,23 +1,42 @@
 package io.stackctl.cli.compose;
 
+import io.stackctl.cli.framework.CommandContext;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Finds the commit that is checked out in a file's work tree. It reads Git's files directly, so Git need not be
  * installed.
  */
-final class GitRevision {
+public final class GitRevision {
     private static final Pattern COMMIT = Pattern.compile("[0-9a-f]{40}([0-9a-f]{24})?");
 
     private GitRevision() {}
 
+    /** The commit of the file. A pipeline's job without a clone still knows its commit from GitLab's or GitHub's variable. */
+    static Optional<String> of(Path file, CommandContext context) {
+        return of(file).or(() -> Stream.of("CI_COMMIT_SHA", "GITHUB_SHA")
+                .map(name -> context.environment().getOrDefault(name, ""))
+                .filter(value -> context.isPipeline() && COMMIT.matcher(value).matches())
+                .findFirst());
+    }
+
+    /** The commit that a deploy from the working directory would record. */
+    public static Optional<String> ofJob(CommandContext context) {
+        return of(
+                Path.of(context.environment()
+                        .getOrDefault("COMPOSE_FILE", "compose.yaml")
+                        .split(":", 2)[0]),
+                context);
+    }
+
     /** Returns empty outside a work tree, before the first commit, or if Git's files cannot be read. */
-    static Optional<String> of(Path file) {
+    private static Optional<String> of(Path file) {
         for (var directory = file.toAbsolutePath().normalize().getParent();
                 directory != null;
                 directory = directory.getParent()) {

@@ -128,8 +128,7 @@ public final class InputReport {
             case DEPLOYED_WITHOUT -> true;
             // Only the CI templates ever left the file out. A variable explains why its own value is not live.
             case NONE ->
-                !context.environment().getOrDefault("CI", "").isEmpty()
-                        && supplied.values().stream().noneMatch(InputReport::overrideUsesVariable);
+                context.isPipeline() && supplied.values().stream().noneMatch(InputReport::overrideUsesVariable);
         };
     }
 

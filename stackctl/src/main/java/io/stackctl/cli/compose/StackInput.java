@@ -285,7 +285,7 @@ public final class StackInput {
                 allowPending,
                 author(context),
                 selection.describe(message),
-                GitRevision.of(Path.of(files.fileNames().getFirst())),
+                GitRevision.of(Path.of(files.fileNames().getFirst()), context),
                 registryAuth ? RegistryCredentials.of(context, images(spec)) : new TreeMap<>(),
                 settings.renewing(renewAnonymousVolumes, forceRecreate)
                         .withStrictImages(strictImages)

@@ -27,6 +27,9 @@ public record CommandContext(
         Connector connector,
         GlobalOptions globals,
         List<String> arguments) {
+    /** CI systems set this variable in their jobs. */
+    public static final String PIPELINE_VARIABLE = "CI";
+
     /** The prefixes of the variables that configure the CLI. */
     private static final List<String> VARIABLE_PREFIXES =
             List.of("STACKCTL_", "DOCKER_", "COMPOSE_", "SSL_", "CREDENTIALS_", "XDG_", "ACTIONS_ID_TOKEN_");
@@ -200,9 +203,11 @@ public record CommandContext(
 
     /** Whether a person reads the output and can react. Some CI runners give their jobs a terminal, but they set {@code CI}. */
     public boolean isPersonPresent() {
-        return terminal.inIsTerminal()
-                && terminal.outIsTerminal()
-                && environment.getOrDefault("CI", "").isEmpty();
+        return terminal.inIsTerminal() && terminal.outIsTerminal() && !isPipeline();
+    }
+
+    public boolean isPipeline() {
+        return !environment.getOrDefault(PIPELINE_VARIABLE, "").isEmpty();
     }
 
     public boolean color() {

@@ -15,7 +15,7 @@ public final class CommandException extends Exception {
 
     private final transient List<Hazard> hazards;
 
-    CommandException(ExitCode code, String message) {
+    public CommandException(ExitCode code, String message) {
         this(code, message, false, List.of());
     }
 

@@ -225,7 +225,12 @@ public final class Agent {
             if (container.phase != Phase.STARTING || container.stopping || container.gone) {
                 return;
             }
-            if (Images.failsAtStart(image(key)) || world.chance(world.weather.failures())) {
+            if (image(key).startsWith(Images.STRICT_LATE) && refusesSchema(key)) {
+                become(key, container, Phase.RUNNING);
+                world.after(Duration.ofSeconds(1), () -> fail(key, container));
+            } else if (Images.failsAtStart(image(key))
+                    || refusesSchema(key)
+                    || world.chance(world.weather.failures())) {
                 fail(key, container);
             } else {
                 become(key, container, Phase.RUNNING);
@@ -250,10 +255,25 @@ public final class Agent {
                     if (!Images.good(image(key))) {
                         world.coverage.hit(Fault.TASK_ENDED_EARLY);
                     }
+                    spec(key)
+                            .filter(spec -> spec.schedule().isEmpty())
+                            .ifPresent(spec -> world.schemas.merge(
+                                    stackOf(spec), Images.tag(spec.container().image()), Math::max));
                     become(key, container, Phase.COMPLETE);
                 }
             });
         }
+    }
+
+    private boolean refusesSchema(TaskKey key) {
+        return image(key).startsWith(Images.STRICT)
+                && spec(key)
+                        .filter(spec -> Images.tag(image(key)) < world.schemas.getOrDefault(stackOf(spec), 0))
+                        .isPresent();
+    }
+
+    private static String stackOf(ServiceSpec spec) {
+        return spec.name().split("_", 2)[0];
     }
 
     private Duration runTime(String image) {

@@ -49,6 +49,12 @@ public final class Images {
     public static final String FAILS_CHECK = "broken-health";
     public static final String NOT_IN_REGISTRY = "missing-from-registry";
 
+    /** A program that refuses to start once a migration with a higher tag has completed in its stack. */
+    public static final String STRICT = "strict";
+
+    /** Like {@link #STRICT}, but it notices only just after it has become ready. */
+    public static final String STRICT_LATE = "strict-late";
+
     /** The path at which a program {@linkplain #writes writes}. */
     public static final String DATA = "/data";
 
@@ -91,6 +97,12 @@ public final class Images {
             return name;
         }
         return name.equals(FAILS_ON + node.value()) ? "broken" : "good";
+    }
+
+    /** The number that ends the name; 0 if there is none. */
+    static int tag(String image) {
+        String tag = image.substring(image.lastIndexOf(':') + 1);
+        return tag.matches("\\d{1,9}") ? Integer.parseInt(tag) : 0;
     }
 
     /** Returns the image name without its registry. */

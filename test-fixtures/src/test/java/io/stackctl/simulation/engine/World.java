@@ -58,6 +58,9 @@ public final class World {
     /** The same for the containers that start on a node from now on. Those that already run are not affected. */
     public final Map<NodeId, String> nodeBehaviors = new TreeMap<>();
 
+    /** The highest tag of an image that has completed as a migration, by stack. */
+    final Map<String, Integer> schemas = new TreeMap<>();
+
     public final List<Invariant> invariants;
     public FaultRates weather = FaultRates.FINE;
     public Instant now = Instant.EPOCH;

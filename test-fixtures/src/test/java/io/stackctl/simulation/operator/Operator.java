@@ -21,11 +21,13 @@ import io.stackctl.plan.ObjectKind;
 import io.stackctl.plan.RollbackOptions;
 import io.stackctl.plan.ServiceOperations.Operation;
 import io.stackctl.release.RollbackIntent;
+import io.stackctl.release.RollbackPurpose;
 import io.stackctl.report.Verdict;
 import io.stackctl.simulation.engine.AlteredRecords;
 import io.stackctl.simulation.engine.FaultInjector;
 import io.stackctl.simulation.engine.Images;
 import io.stackctl.simulation.engine.World;
+import io.stackctl.simulation.invariant.DefaultRollbackKeepsServing;
 import io.stackctl.simulation.invariant.FailingVersionStopsNothing;
 import io.stackctl.simulation.invariant.NoSuccessWhileCrashing;
 import io.stackctl.simulation.invariant.OneWriter;
@@ -64,6 +66,7 @@ public final class Operator {
     private final ProjectOrderKept order = new ProjectOrderKept();
     private final Map<String, StackModel> models = new TreeMap<>();
     private final PlanHappens plans = new PlanHappens(this::verdict);
+    private final DefaultRollbackKeepsServing serving = new DefaultRollbackKeepsServing();
     private int runs;
 
     Operator(World world) {
@@ -81,7 +84,8 @@ public final class Operator {
             models.put(stack, model);
             world.invariants.add(model);
         }
-        world.invariants.addAll(List.of(plans, new FailingVersionStopsNothing(), new NoSuccessWhileCrashing()));
+        world.invariants.addAll(
+                List.of(plans, serving, new FailingVersionStopsNothing(), new NoSuccessWhileCrashing()));
     }
 
     VolumeCommands volumes() {
@@ -107,6 +111,9 @@ public final class Operator {
     public boolean run(OperatorCommand command) {
         if (!(command instanceof OperatorCommand.Wait)) {
             plans.interrupt();
+            if (!(command instanceof OperatorCommand.ChangeLeader)) {
+                serving.interrupt();
+            }
         }
         boolean accepted = switch (command) {
             case OperatorCommand.Wait(int millis) -> done(() -> world.settle(Duration.ofMillis(millis)));
@@ -125,9 +132,15 @@ public final class Operator {
                     }
                     docker.deploy(file, prune);
                 });
-            case OperatorCommand.Abort(var stack) -> isOpen(stack) && rollback(stack, new RollbackIntent.Abort());
+            case OperatorCommand.Abort(var stack) ->
+                isOpen(stack) && rollback(stack, new RollbackIntent.Abort(), new RollbackPurpose.Latest());
             case OperatorCommand.Rollback(var stack, int to) ->
-                rollback(stack, to > 0 ? new RollbackIntent.ToRevision(to) : new RollbackIntent.Back());
+                rollback(
+                        stack,
+                        to > 0 ? new RollbackIntent.ToRevision(to) : new RollbackIntent.Back(),
+                        to == OperatorCommand.Rollback.PREVIOUS
+                                ? new RollbackPurpose.Previous()
+                                : new RollbackPurpose.Latest());
             case OperatorCommand.Operate(var operation, var stack, var service) -> operate(operation, stack, service);
             case OperatorCommand.Scale(var stack, var service, int replicas) ->
                 with(stack, service, live -> scale(stack, live, replicas));
@@ -227,11 +240,17 @@ public final class Operator {
                 .isPresent();
     }
 
-    private boolean rollback(String stack, RollbackIntent intent) {
+    private boolean rollback(String stack, RollbackIntent intent, RollbackPurpose purpose) {
         boolean aborts = !(intent instanceof RollbackIntent.ToRevision) && isOpen(stack);
         var before = world.leader.withPendingRequests();
-        var begun = handlers.query(new StackRequests.Rollback(
-                handlers.id(), stack, intent, "", handlers.misleadingMessage(stack, true), RollbackOptions.DEFAULT));
+        var request = new StackRequests.Rollback(
+                handlers.id(),
+                stack,
+                intent,
+                "",
+                handlers.misleadingMessage(stack, true),
+                new RollbackOptions(false, false, List.of(), purpose));
+        var begun = handlers.query(request);
         begun.ifPresent(reply -> ledger.planned(reply.plan().orElseThrow()));
         if (intent instanceof RollbackIntent.Back) {
             begun.ifPresent(
@@ -239,6 +258,13 @@ public final class Operator {
             begun.ifPresent(reply -> model(stack).overrideAnnounced(reply.plan().orElseThrow()));
         }
         begun.ifPresent(reply -> model(stack).rolledBack(reply.plan().orElseThrow(), aborts));
+        if (begun.isPresent() && intent instanceof RollbackIntent.Back) {
+            model(stack)
+                    .expectUndone(request.remainder(world.leader.withPendingRequests())
+                            .isEmpty());
+        } else if (begun.isPresent()) {
+            model(stack).choseRevision();
+        }
         begun.ifPresent(reply -> plans.expect(before, reply.plan().orElseThrow()));
         return begun.isPresent();
     }

@@ -63,7 +63,10 @@ public sealed interface OperatorCommand {
     record Abort(String stack) implements OperatorCommand {}
 
     /** {@code to}: 0 for the default. */
-    record Rollback(String stack, int to) implements OperatorCommand {}
+    record Rollback(String stack, int to) implements OperatorCommand {
+        /** Stands for {@code --to previous}. */
+        public static final int PREVIOUS = -1;
+    }
 
     /** {@code service}: empty for the whole stack. */
     record Operate(Operation operation, String stack, String service) implements OperatorCommand {}

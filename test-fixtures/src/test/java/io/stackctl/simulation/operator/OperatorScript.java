@@ -60,6 +60,10 @@ public final class OperatorScript {
     private final List<OperatorCommand> script = new ArrayList<>();
     private final boolean twoStacks;
     private final boolean migrations;
+
+    /** Whether the files leave the failure action to the cluster. */
+    private final boolean defaultActions;
+
     private boolean afterCanary;
     private int tags;
 
@@ -77,6 +81,7 @@ public final class OperatorScript {
         lifecycle = compose.nextInt(4) == 0;
         backups = new SplittableRandom(seed * 79 + 31);
         pipeline = new SplittableRandom(seed * 101 + 43);
+        defaultActions = new SplittableRandom(seed * 113 + 59).nextInt(3) == 0;
         twoStacks = oneIn(4);
         migrations = oneIn(2);
     }
@@ -356,6 +361,7 @@ public final class OperatorScript {
         service.reserves = oneIn(12);
         service.startFirst = oneIn(4);
         service.rollsBack = oneIn(4);
+        service.defaultAction = defaultActions && !service.rollsBack;
         service.project = volumes && binds;
         service.lifecycle = lifecycle;
         service.oneShot = lifecycle && service.kind == ServiceFile.Kind.REPLICATED && compose.nextInt(3) == 0;

@@ -5,6 +5,7 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.ServiceId;
+import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackId;
 import io.stackctl.cluster.StackRevision;
@@ -18,6 +19,7 @@ import io.stackctl.report.Expectation;
 import io.stackctl.report.Fault;
 import io.stackctl.report.PartialStatus;
 import io.stackctl.report.Verdict;
+import io.stackctl.simulation.engine.Agent;
 import io.stackctl.simulation.engine.Images;
 import io.stackctl.simulation.engine.World;
 import io.stackctl.simulation.invariant.Invariant;
@@ -45,6 +47,8 @@ public final class StackModel implements Invariant {
 
     private static final Pattern FAILED = Pattern.compile("revision (\\d+) failed");
     private static final Pattern REPAIR = Pattern.compile("service (\\S+) is failing, so it is updated before");
+    private static final Pattern NOT_ROLLED_BACK =
+            Pattern.compile("services? (\\S+(?:, \\S+)*) (?:is|are) not rolled back");
     private static final Pattern BACK_ON =
             Pattern.compile("rolled back to revision (\\d+)|revision (\\d+) was left unchanged");
 
@@ -66,6 +70,14 @@ public final class StackModel implements Invariant {
 
     /** The services whose repair a plan has announced since the last converged deploy. They keep it if the release is canceled. */
     private final SortedSet<String> repaired = new TreeSet<>();
+
+    /** The services and images that the latest deploy has introduced, until another command changes a spec. */
+    private final SortedMap<String, String> latestRelease = new TreeMap<>();
+
+    private final SortedSet<String> deployedImages = new TreeSet<>();
+
+    /** Whether the awaited rollback exits with code 0 if it converges, and so promises that this release is gone. */
+    private boolean undoesLatestRelease;
 
     private Optional<Wait> wait = Optional.empty();
     private Optional<OperatorCommand.Deploy> canary = Optional.empty();
@@ -112,6 +124,15 @@ public final class StackModel implements Invariant {
         }
         adoptLeftovers(plan);
         manual.stopped.addAll(lastingStops);
+        if (plan.from() != plan.to()) {
+            latestRelease.clear();
+            file.byFullName().forEach((name, service) -> {
+                if (!deployedImages.contains(service.image)) {
+                    latestRelease.put(name, service.image);
+                }
+            });
+        }
+        file.services().values().forEach(service -> deployedImages.add(service.image));
         files.put(plan.to(), file);
         warnings = plan.warnings();
         warnings.stream()
@@ -166,6 +187,7 @@ public final class StackModel implements Invariant {
 
     /** Docker's CLI does not wait, and the model does not follow its calls. */
     void dockerDeploy(boolean prune) {
+        latestRelease.clear();
         // Pruning comes first, and may leave only stopped services.
         SortedSet<String> lastingStops = prune ? new TreeSet<>() : lastingStops();
         manual.overrideAll();
@@ -196,6 +218,32 @@ public final class StackModel implements Invariant {
         await(
                 new Expectation(world.state.revision().next(), plan.to(), !plan.isEmpty(), plan.steps()).forRollback(),
                 Optional.empty());
+    }
+
+    /** {@code complete}: the reply of a rollback without a revision number has named nothing that stays. */
+    void expectUndone(boolean complete) {
+        undoesLatestRelease = complete;
+    }
+
+    /** The operator has chosen a revision, so a plain rollback no longer means the latest deploy. */
+    void choseRevision() {
+        latestRelease.clear();
+    }
+
+    private void checkUndone() {
+        latestRelease.forEach((name, image) -> {
+            boolean serves = world
+                    .service(name)
+                    .filter(service -> !world.state.spec(service).mode().job()
+                            && !world.state.spec(service).container().labels().containsKey(Agent.EXITS))
+                    .stream()
+                    .flatMap(service -> world.state.tasks().of(service.id()).values())
+                    .anyMatch(task -> task.alive()
+                            && task.serving() instanceof Serving.InRotation
+                            && world.state.spec(task.spec()).container().image().equals(image));
+            Violation.unless(!serves, "rollback exits with code 0, but %s still serves with %s", name, image);
+            world.coverage.count("release undone");
+        });
     }
 
     /** A plain rollback that follows a converged one changes nothing, unless a service was changed by hand in between. */
@@ -257,6 +305,7 @@ public final class StackModel implements Invariant {
 
     /** {@code warned}: the reply said that the change joins a release, and may be rolled back with it. */
     void updated(Service service, String image, boolean warned) {
+        latestRelease.clear();
         manual.everChanged.add(service.name());
         if (warned) {
             manual.images.remove(service.name());
@@ -310,6 +359,7 @@ public final class StackModel implements Invariant {
 
     private void await(Expectation expected, Optional<OperatorCommand.Deploy> deploy) {
         wait = Optional.of(new Wait(expected, deploy));
+        undoesLatestRelease = false;
         verdict = Optional.empty();
         nearEnd = true;
     }
@@ -372,6 +422,9 @@ public final class StackModel implements Invariant {
         }
         if (verdict instanceof Verdict.Converged) {
             NoSuccessWhileCrashing.checkExit(world, expected.steps());
+            if (undoesLatestRelease) {
+                checkUndone();
+            }
         }
         this.verdict = Optional.of(verdict);
         world.coverage.count("exit " + verdict.getClass().getSimpleName());
@@ -443,7 +496,12 @@ public final class StackModel implements Invariant {
                         .forEach((name, wanted) -> Violation.unless(
                                 manual.everChanged.contains(name)
                                         || repaired.contains(name)
-                                        || why.contains("service " + name + " is not rolled back")
+                                        || NOT_ROLLED_BACK
+                                                .matcher(why)
+                                                .results()
+                                                .anyMatch(kept -> List.of(
+                                                                kept.group(1).split(", "))
+                                                        .contains(name))
                                         || running.matches(name, wanted),
                                 "exit code 3, but %s does not run %s",
                                 name,

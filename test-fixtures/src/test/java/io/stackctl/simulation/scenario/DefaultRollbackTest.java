@@ -11,6 +11,9 @@ import io.stackctl.cluster.StackRevision.OnFailure;
 import io.stackctl.cluster.Task;
 import io.stackctl.plan.ServiceOperations.Operation;
 import io.stackctl.release.Release;
+import io.stackctl.report.NextStep;
+import io.stackctl.report.ReleaseFacts;
+import io.stackctl.report.ReleaseReport;
 import io.stackctl.report.Verdict;
 import io.stackctl.simulation.engine.World;
 import io.stackctl.simulation.operator.OperatorCommand;
@@ -86,8 +89,7 @@ class DefaultRollbackTest {
         assertThat(revision().message())
                 .contains("a_db is not rolled back", "volume a_data", "x-concurrent: true", "--to 1 a");
 
-        steps.accepted(ROLLBACK);
-        steps.outcome();
+        assertThat(steps.refused(ROLLBACK)).contains("a_db still runs");
         assertThat(serving("a_db")).containsExactly("good:2");
 
         steps.accepted(new OperatorCommand.Rollback("a", 1));
@@ -174,8 +176,7 @@ class DefaultRollbackTest {
         assertThat(serving("a_web")).containsOnly("good:10");
         assertThat(serving("a_db")).containsExactly("good:2");
 
-        steps.accepted(ROLLBACK);
-        steps.outcome();
+        assertThat(steps.refused(ROLLBACK)).contains("a_db still runs");
         assertThat(serving("a_db")).containsExactly("good:2");
 
         steps.accepted(new OperatorCommand.Rollback("a", 1));
@@ -282,7 +283,7 @@ class DefaultRollbackTest {
                         unset(migrate.formatted("batch:3")),
                         unset(web.formatted("broken:12"))))
                 .isInstanceOf(Verdict.RolledBack.class);
-        steps.accepted(ROLLBACK);
+        assertThat(steps.refused(ROLLBACK)).contains("a_api still runs");
         observe(Duration.ofSeconds(20));
         assertThat(starts).contains("a_migrate batch:3");
 
@@ -295,7 +296,7 @@ class DefaultRollbackTest {
         assertThat(starts).doesNotContain("a_migrate batch:1", "a_web good:13").containsOnlyOnce("a_migrate batch:3");
 
         assertThat(deploy(
-                        unset(api.formatted("good:1")),
+                        unset(api.formatted("good:3")),
                         unset(migrate.formatted("batch:5")),
                         unset(web.formatted("good:14"))))
                 .isInstanceOf(Verdict.Converged.class);
@@ -336,19 +337,132 @@ class DefaultRollbackTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aSecretIsRestoredOnlyIfOneOfItsUsersFailed(boolean userFails) {
-        String web = "web %s" + (userFails ? " secret" : "");
+    void aServiceThatRunsWellKeepsItsNewSecret(boolean otherUserFails) {
+        String web = "web %s depends_on=api condition=HEALTHY" + (otherUserFails ? " secret" : "");
         deploy(unset(web.formatted("good:1")), unset("api good:10 secret"));
         List<FileReference> earlier = secrets("a_api");
-        StackFile bad = file("a", unset(web.formatted("broken:2")), unset("api good:11 secret"));
+        List<FileReference> earlierOfWeb = secrets("a_web");
 
-        steps.accepted(command(new StackFile("a", bad.services(), 1, false)));
-        assertThat(outcome()).isInstanceOf(Verdict.RolledBack.class);
+        assertThat(deployWithNewSecret(unset(web.formatted("broken:2")), unset("api good:11 secret")))
+                .isInstanceOf(Verdict.RolledBack.class);
         steps.accepted(ROLLBACK);
         steps.outcome();
 
         assertThat(serving("a_api")).containsExactly("good:10");
-        assertThat(secrets("a_api").equals(earlier)).isEqualTo(userFails);
+        assertThat(secrets("a_api")).isNotEqualTo(earlier);
+        assertThat(secrets("a_web")).isEqualTo(earlierOfWeb);
+    }
+
+    /** The new value may be what has failed the migration. */
+    @Test
+    void aServiceThatTheReleaseHasNotReachedKeepsTheSecretThatItServesWith() {
+        String web = unset("web %s secret" + AFTER_MIGRATION);
+        deploy(unset("migrate batch:1 one-shot secret"), web.formatted("good:1"));
+        List<FileReference> earlier = secrets("a_web");
+        starts.clear();
+
+        deployWithNewSecret(unset("migrate broken:2 one-shot secret"), web.formatted("good:2"));
+
+        assertThat(secrets("a_web")).isEqualTo(earlier);
+        assertThat(starts).noneMatch(start -> start.startsWith("a_web"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        good:1        | start-first          | good:1 |
+        good:1        |                      | good:2 | cannot be tried
+        strict:1      |                      | good:2 | cannot be tried
+        strict:1      | start-first          | good:2 | failed after the migration
+        strict-late:1 | start-first          | good:2 | failed after the migration
+        good:1        | start-first reserves | good:2 | cannot be tried
+        """)
+    void afterAMigrationTheNewVersionServesUntilTheOldOneHasProvedItself(
+            String old, String settings, String expected, String reason) {
+        String web = unset("web %s" + (settings == null ? "" : " " + settings));
+        String report = unset("report %s pre-deploy=good depends_on=web condition=HEALTHY");
+        deploy(web.formatted(old), report.formatted("good:1"));
+        steps.accepted(command(file("a", web.formatted("good:2"), report.formatted("broken:2"))));
+        while (revision().restores().isEmpty()) {
+            observe(Duration.ofMillis(100));
+        }
+
+        for (int step = 0; step < 300; step++) {
+            observe(Duration.ofMillis(100));
+            assertThat(serving("a_web")).isNotEmpty();
+        }
+
+        assertThat(steps.outcome()).isInstanceOf(Verdict.RolledBack.class);
+        assertThat(serving("a_web")).containsExactly(expected);
+        assertThat(image("a_web")).as("the version that a restart would get").isEqualTo(expected);
+        assertThat(serving("a_report")).containsExactly("good:1");
+        assertThat(revision().message()).contains(reason == null ? "rolled back" : reason);
+        assertThat(revision().message().contains("a_web is not rolled back")).isEqualTo(reason != null);
+    }
+
+    @Test
+    void aMigrationThatTheReleaseOnlyRepeatsKeepsNothing() {
+        String migrate = unset("migrate batch:1 one-shot lifecycle");
+        String web = unset("web %s lifecycle" + AFTER_MIGRATION);
+        String report = unset("report %s lifecycle depends_on=web condition=HEALTHY");
+        deploy(migrate, web.formatted("good:1"), report.formatted("good:1"));
+
+        assertThat(deploy(migrate, web.formatted("good:2"), report.formatted("broken:2")))
+                .isInstanceOf(Verdict.RolledBack.class);
+
+        assertThat(serving("a_web")).containsExactly("good:1");
+    }
+
+    @Test
+    void previousSparesUpgradedDataAlsoAfterAConvergedReleaseAndCanBeRepeated() {
+        var previous = new OperatorCommand.Rollback("a", OperatorCommand.Rollback.PREVIOUS);
+        deploy(db("good:1"), unset("web good:10"));
+        steps.deploy(db("good:2"), unset("web good:11"));
+
+        steps.accepted(previous);
+        steps.outcome();
+
+        assertThat(serving("a_web")).containsExactly("good:10");
+        assertThat(steps.refused(previous)).contains("a_db is not rolled back");
+        assertThat(serving("a_db")).containsExactly("good:2");
+        assertThat(revision().number()).isEqualTo(3);
+    }
+
+    @Test
+    void previousFinishesWhatTheDefaultRollbackHasLeft() {
+        deploy(unset("web good:1"), "api good:10");
+        deploy(unset("web broken:2"), "api good:11");
+        assertThat(steps.refused(ROLLBACK)).contains("a_api still runs");
+
+        steps.accepted(new OperatorCommand.Rollback("a", OperatorCommand.Rollback.PREVIOUS));
+
+        assertThat(steps.outcome()).isInstanceOf(Verdict.Converged.class);
+        assertThat(serving("a_api")).containsOnly("good:10");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "db broken:2 volume=data default-action",
+        "db broken:2 volume=data",
+        "postgres broken:2 volume=data was=db default-action"
+    })
+    void theAdvisedCommandBringsAFailedDatabaseBack(String release) {
+        deploy(db("good:1"));
+        deploy(release + " replicas=1");
+
+        var stack = world.state.stacks().values().findFirst().orElseThrow();
+        assertThat(ReleaseReport.of(ReleaseFacts.of(world.state, stack)).next())
+                .extracting(NextStep::command)
+                .filteredOn(command -> !command.matches("stackctl (logs|service ps) .*"))
+                .containsExactly("stackctl rollback --to 1 a");
+        steps.accepted(new OperatorCommand.Rollback("a", 1));
+
+        assertThat(steps.outcome()).isInstanceOf(Verdict.Converged.class);
+        assertThat(serving("a_db")).containsExactly("good:1");
+    }
+
+    private Verdict deployWithNewSecret(String... services) {
+        steps.accepted(command(new StackFile("a", file("a", services).services(), 1, false)));
+        return outcome();
     }
 
     static IntStream seeds() {

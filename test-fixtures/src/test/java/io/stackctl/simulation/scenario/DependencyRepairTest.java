@@ -77,7 +77,8 @@ class DependencyRepairTest {
         steps.deploy(db("good:3"), "web good:11 depends_on=db pre-deploy=broken");
         assertRepairIsKept();
 
-        steps.accepted(new OperatorCommand.Rollback("a", 0));
+        assertThat(steps.refused(new OperatorCommand.Rollback("a", 0))).contains("a_db still runs");
+        steps.accepted(new OperatorCommand.Rollback("a", 1));
 
         assertThat(warnings()).anyMatch(text -> text.startsWith("revision 3 kept an update of service a_db"));
     }

@@ -124,6 +124,26 @@ class OldMigrationTest {
         assertOldVersionServes();
     }
 
+    /** Only the secret returns, so no newer schema explains the failure. */
+    @ParameterizedTest
+    @EnumSource
+    void theFailureCountsIfTheMigrationHasTheSameCode(Shape shape) {
+        StackFile file = file(shape, "good:1", "good:1");
+        file.services().get("migrate").ownSecret = true;
+        steps.accepted(ReleaseSteps.deploy(file, 0));
+        steps.outcome();
+        StackFile rotated = new StackFile("a", file(shape, "good:1", "good:2").services(), 1, false);
+        rotated.services().get("migrate").ownSecret = true;
+        steps.accepted(ReleaseSteps.deploy(rotated, 1));
+        steps.outcome();
+
+        steps.accepted(new OperatorCommand.Abort("a"));
+        refuseSchema();
+
+        assertThat(steps.outcome()).isInstanceOf(Verdict.Failed.class);
+        assertThat(tasks("migrate")).noneMatch(IgnoredFailures::isMarked);
+    }
+
     @ParameterizedTest
     @EnumSource
     void anAbortCompletes(Shape shape) {

@@ -8,6 +8,7 @@ import io.stackctl.simulation.engine.Coverage;
 import io.stackctl.simulation.operator.OperatorCommand;
 import io.stackctl.simulation.operator.OperatorScenario;
 import io.stackctl.simulation.operator.OperatorScript;
+import io.stackctl.simulation.operator.UndoScript;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,6 +76,19 @@ class OperatorTest {
         if (seeds >= 200) {
             assertThat(coverage.counted())
                     .containsKeys("advice followed: node update", "advice followed: volume promote");
+        }
+    }
+
+    @Test
+    @Timeout(value = 4, unit = TimeUnit.HOURS)
+    void theWayBackWorksAndTakesNothingDown() {
+        long seeds = Math.ceilDiv(SimulationTest.seeds(SEEDS).count(), 10);
+        Coverage coverage = new ScriptRunner<OperatorCommand>(UndoScript::of, OperatorScenario::run)
+                .assertAllPass(SimulationTest.seeds(SEEDS).limit(seeds));
+
+        if (seeds >= 50) {
+            assertThat(coverage.counted())
+                    .containsKeys("served through the default rollback", "release undone", "Rollback refused");
         }
     }
 

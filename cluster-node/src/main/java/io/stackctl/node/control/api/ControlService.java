@@ -27,6 +27,7 @@ import io.stackctl.plan.ObjectKind;
 import io.stackctl.plan.Owners;
 import io.stackctl.plan.RollbackOptions;
 import io.stackctl.release.RollbackIntent;
+import io.stackctl.release.RollbackPurpose;
 import io.stackctl.release.RunTemplates;
 import io.stackctl.wire.CommandOrderCodec;
 import io.stackctl.wire.DecodeException;
@@ -102,6 +103,7 @@ import io.stackctl.wire.proto.UpdateServiceRequest;
 import io.stackctl.wire.proto.WatchStackRequest;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeSet;
 
 /**
@@ -182,7 +184,7 @@ public final class ControlService extends ControlGrpc.ControlImplBase {
             } catch (StatusException | DecodeException refused) {
                 // A client reports only the failures from before it has sent its deploy.
                 if (isRelease) {
-                    rememberRefusal(message.getStack().getName());
+                    rememberRefusal(message.getStack().getName(), message.getGitRevision());
                 }
                 throw refused;
             }
@@ -192,7 +194,7 @@ public final class ControlService extends ControlGrpc.ControlImplBase {
     @Override
     public void noteRefusedDeploy(NoteRefusedDeployRequest message, StreamObserver<NoteRefusedDeployReply> observer) {
         Replies.respond(observer, () -> {
-            rememberRefusal(message.getStack());
+            rememberRefusal(message.getStack(), message.getGitRevision());
             return NoteRefusedDeployReply.getDefaultInstance();
         });
     }
@@ -203,9 +205,10 @@ public final class ControlService extends ControlGrpc.ControlImplBase {
                 .anyMatch(label -> label.getName().equals(RunTemplates.LABEL));
     }
 
-    private void rememberRefusal(String stack) {
+    /** {@code commit} is empty if the deploy had none. */
+    private void rememberRefusal(String stack, String commit) {
         if (Owners.stack(publisher.state(), stack).isPresent()) {
-            refusals.remember(client(), stack);
+            refusals.remember(client(), stack, commit);
         }
     }
 
@@ -236,7 +239,7 @@ public final class ControlService extends ControlGrpc.ControlImplBase {
                             message.getAllowPending(),
                             message.getKeepSecrets(),
                             message.getAcceptList(),
-                            message.getFollowsRefusal() || refusals.isRecent(client(), message.getName())));
+                            purpose(message)));
             var stacks = List.of(message.getName());
             StackRequests.Deployed begun;
             try (var _ = lockForWrite(
@@ -245,8 +248,19 @@ public final class ControlService extends ControlGrpc.ControlImplBase {
                         loop.submit(IfUnchanged.of(request, SeenVersionCodec.fromMessage(message.getSeen()))));
                 locks.awaitsRollout(message.getLockToken());
             }
-            return deploys.replyToRollback(begun, message.getName());
+            return deploys.replyToRollback(begun, request);
         });
+    }
+
+    private RollbackPurpose purpose(RollbackStackRequest message) {
+        Optional<String> commit = Optional.of(message.getGitRevision()).filter(_ -> message.hasGitRevision());
+        if (message.getPrevious()) {
+            return new RollbackPurpose.Previous();
+        }
+        if (message.getFollowsRefusal() || refusals.isRecent(client(), message.getName(), commit)) {
+            return new RollbackPurpose.RefusedDeploy();
+        }
+        return message.getPipeline() ? new RollbackPurpose.OwnRelease(commit) : new RollbackPurpose.Latest();
     }
 
     private RollbackIntent intent(RollbackStackRequest message) {

@@ -84,8 +84,9 @@ final class DeployCalls {
                 .build();
     }
 
-    DeployReply replyToRollback(StackRequests.Deployed begun, String stack) throws InterruptedException {
-        return DeployReplies.ofRollback(begun, stack, publisher.state(), rehearsals);
+    DeployReply replyToRollback(StackRequests.Deployed begun, StackRequests.Rollback request)
+            throws InterruptedException {
+        return DeployReplies.ofRollback(begun, request, publisher.state(), rehearsals);
     }
 
     PlanMessage preview(DeployRequest message) throws StatusException, DecodeException, InterruptedException {

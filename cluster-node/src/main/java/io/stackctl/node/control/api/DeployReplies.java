@@ -18,6 +18,7 @@ import io.stackctl.plan.Hazard;
 import io.stackctl.plan.ObjectKind;
 import io.stackctl.plan.PlanStep;
 import io.stackctl.plan.Planned;
+import io.stackctl.plan.Refusal;
 import io.stackctl.plan.StackPlan;
 import io.stackctl.view.StackPhase;
 import io.stackctl.wire.DecodeException;
@@ -78,9 +79,14 @@ final class DeployReplies {
 
     /** The rollback is committed already, so its rehearsal runs beside it. */
     static DeployReply ofRollback(
-            StackRequests.Deployed begun, String stack, ClusterState after, PlanRehearsals rehearsals)
+            StackRequests.Deployed begun, StackRequests.Rollback request, ClusterState after, PlanRehearsals rehearsals)
             throws InterruptedException {
-        DeployReply reply = reply(begun, stack, after);
+        var builder = reply(begun, request.stack(), after).toBuilder();
+        request.remainder(after)
+                .ifPresent(left -> builder.setRemainder(left.reason())
+                        .addAllRemainderAdvice(left.wayBack().map(Refusal.Declined.WayBack::text).stream()
+                                .toList()));
+        DeployReply reply = builder.build();
         if (!reply.getChanged() || begun.plan().isEmpty()) {
             return reply;
         }

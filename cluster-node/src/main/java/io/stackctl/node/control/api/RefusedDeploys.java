@@ -2,11 +2,13 @@ package io.stackctl.node.control.api;
 
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Trust;
+import io.stackctl.node.io.Strings;
 import io.stackctl.node.trust.Principal;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.LinkedHashMap;
+import java.util.Optional;
 import java.util.SequencedMap;
 
 /**
@@ -16,11 +18,14 @@ import java.util.SequencedMap;
 final class RefusedDeploys {
     static final Duration REMEMBERED_FOR = Duration.ofMinutes(30);
     private static final int MAX_REMEMBERED = 10_000;
+    private static final int MAX_COMMIT_LENGTH = 64;
 
     private record Key(String client, String stack) {}
 
+    private record Refused(Instant at, String commit) {}
+
     private final InstantSource clock;
-    private final SequencedMap<Key, Instant> refusedAt = new LinkedHashMap<>();
+    private final SequencedMap<Key, Refused> refused = new LinkedHashMap<>();
 
     RefusedDeploys(InstantSource clock) {
         this.clock = clock;
@@ -42,19 +47,24 @@ final class RefusedDeploys {
         return caller.name();
     }
 
-    synchronized void remember(String client, String stack) {
-        refusedAt.putLast(new Key(client, stack), clock.instant());
-        if (refusedAt.size() > MAX_REMEMBERED) {
-            refusedAt.pollFirstEntry();
+    /** {@code commit} is empty if the deploy had none. */
+    synchronized void remember(String client, String stack, String commit) {
+        refused.putLast(
+                new Key(client, stack), new Refused(clock.instant(), Strings.truncate(commit, MAX_COMMIT_LENGTH)));
+        if (refused.size() > MAX_REMEMBERED) {
+            refused.pollFirstEntry();
         }
     }
 
     synchronized void forget(String client, String stack) {
-        refusedAt.remove(new Key(client, stack));
+        refused.remove(new Key(client, stack));
     }
 
-    synchronized boolean isRecent(String client, String stack) {
-        Instant time = refusedAt.get(new Key(client, stack));
-        return time != null && clock.instant().isBefore(time.plus(REMEMBERED_FOR));
+    /** Jobs can share an identity, so a refusal of another commit does not concern a job that knows its own. */
+    synchronized boolean isRecent(String client, String stack, Optional<String> commit) {
+        Refused last = refused.get(new Key(client, stack));
+        return last != null
+                && clock.instant().isBefore(last.at().plus(REMEMBERED_FOR))
+                && (last.commit().isEmpty() || commit.map(last.commit()::equals).orElse(true));
     }
 }

@@ -5,9 +5,9 @@ import io.stackctl.plan.ObjectKind;
 import io.stackctl.plan.Refusal;
 import io.stackctl.plan.Refusal.AlreadyExists;
 import io.stackctl.plan.Refusal.ContentMissing;
+import io.stackctl.plan.Refusal.Declined;
 import io.stackctl.plan.Refusal.ExternalMissing;
 import io.stackctl.plan.Refusal.InUse;
-import io.stackctl.plan.Refusal.KeepsDefinitions;
 import io.stackctl.plan.Refusal.ModeChange;
 import io.stackctl.plan.Refusal.NameTaken;
 import io.stackctl.plan.Refusal.NeededByRevision;
@@ -42,6 +42,12 @@ public final class PlanRefusals {
      * otherwise the kind of the first reason.
      */
     public static RequestError refusal(List<Refusal> reasons) {
+        if (reasons.getFirst() instanceof Declined(var reason, var wayBack)) {
+            return new RequestError(
+                    RequestError.Kind.HAZARD,
+                    "nothing was rolled back: " + reason,
+                    wayBack.map(Declined.WayBack::text).stream().toList());
+        }
         var unplaceable = reasons.stream()
                 .filter(Unplaceable.class::isInstance)
                 .map(Unplaceable.class::cast)
@@ -83,12 +89,12 @@ public final class PlanRefusals {
                     UnfitOption _,
                     NeededByRevision _,
                     NothingToGoBackTo _,
-                    KeepsDefinitions _,
                     RevisionNeeds _,
                     PreDeployRuns _,
                     Reserved _,
                     PreDeployIsFixed _,
                     NoPreviousSpec _ -> RequestError.Kind.CONFLICT;
+            case Declined _ -> RequestError.Kind.HAZARD;
             case OutOfSequence _ -> RequestError.Kind.OUT_OF_SEQUENCE;
             case StalePlan _ -> RequestError.Kind.STALE_PLAN;
             case ModeChange _, ContentMissing _ -> RequestError.Kind.INVALID;

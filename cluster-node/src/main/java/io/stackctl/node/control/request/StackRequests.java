@@ -18,6 +18,8 @@ import io.stackctl.plan.DeployOptions;
 import io.stackctl.plan.Hazard;
 import io.stackctl.plan.PlanContext;
 import io.stackctl.plan.PlanStep;
+import io.stackctl.plan.Planned;
+import io.stackctl.plan.Refusal;
 import io.stackctl.plan.ReportedInputs;
 import io.stackctl.plan.RollbackOptions;
 import io.stackctl.plan.StackPlan;
@@ -186,6 +188,14 @@ public final class StackRequests {
         @Override
         public String reason() {
             return "roll back " + stack;
+        }
+
+        /** What the rollback leaves of the release that it was meant to undo. {@code after} includes the rollback. */
+        public Optional<Refusal.Declined> remainder(ClusterState after) {
+            return switch (intent) {
+                case RollbackIntent.Abort _, RollbackIntent.ToRevision _ -> Optional.empty();
+                case RollbackIntent.Back _, RollbackIntent.BackFrom _ -> StackRollback.remainder(after, stack);
+            };
         }
 
         @Override

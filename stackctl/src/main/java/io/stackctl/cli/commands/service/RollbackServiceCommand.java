@@ -28,7 +28,7 @@ public final class RollbackServiceCommand implements Callable<Integer> {
 
     @Option(
             names = "--keep-secrets",
-            description = "Keep the current values of secrets, instead of restoring the earlier ones")
+            description = "Keep the current secrets and passwords, instead of restoring the earlier ones")
     private boolean keepSecrets;
 
     @Mixin

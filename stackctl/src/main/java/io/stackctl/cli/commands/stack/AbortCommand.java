@@ -4,9 +4,11 @@ import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.Responses;
 import io.stackctl.cli.client.StackLock;
 import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.cli.compose.LocalProject;
 import io.stackctl.cli.compose.StackInput;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
+import io.stackctl.cli.framework.ProjectCommand;
 import io.stackctl.cli.framework.StackNames;
 import io.stackctl.cli.wait.WaitOptions;
 import io.stackctl.cluster.Stack;
@@ -14,6 +16,7 @@ import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.Task;
 import io.stackctl.plan.RollbackOptions;
 import io.stackctl.release.RollbackIntent;
+import io.stackctl.release.RollbackPurpose;
 import io.stackctl.report.ServiceState;
 import io.stackctl.wire.LockHolder;
 import java.util.List;
@@ -37,7 +40,7 @@ import picocli.CommandLine.Parameters;
             "Replica counts set with 'service scale' and manual changes to other services are kept.",
             "To undo a deploy that has already finished, use stackctl rollback."
         })
-public final class AbortCommand implements Callable<Integer> {
+public final class AbortCommand implements Callable<Integer>, ProjectCommand {
     private final CommandContext context;
 
     @Parameters(paramLabel = "STACK", description = "Name of the stack")
@@ -59,6 +62,13 @@ public final class AbortCommand implements Callable<Integer> {
     }
 
     @Override
+    public boolean defaultToProjectStack() throws CommandException {
+        var project = LocalProject.stack(context);
+        project.ifPresent(name -> stack = name);
+        return project.isPresent();
+    }
+
+    @Override
     public Integer call() throws Exception {
         StackNames.check(stack);
         try (var client = context.connect()) {
@@ -77,7 +87,7 @@ public final class AbortCommand implements Callable<Integer> {
                 new RollbackIntent.Abort(),
                 StackInput.author(context),
                 message,
-                new RollbackOptions(allowPending, false, List.of(), false),
+                new RollbackOptions(allowPending, false, List.of(), new RollbackPurpose.Latest()),
                 lock);
     }
 

@@ -1,6 +1,7 @@
 package io.stackctl.cli.commands.stack;
 
 import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.cli.compose.GitRevision;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
 import java.time.Duration;
@@ -16,7 +17,7 @@ final class RefusalNote {
     static void send(CommandContext context, String stack) throws InterruptedException {
         Thread sender = Thread.ofPlatform().daemon().name("refusal-note").start(() -> {
             try (var client = context.connectSilently()) {
-                client.noteRefusedDeploy(stack, TIMEOUT);
+                client.noteRefusedDeploy(stack, GitRevision.ofJob(context), TIMEOUT);
             } catch (CommandException | ClusterException | InterruptedException _) {
                 // There is no cluster to tell.
             }

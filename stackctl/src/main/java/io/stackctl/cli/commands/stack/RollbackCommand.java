@@ -1,6 +1,7 @@
 package io.stackctl.cli.commands.stack;
 
 import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.cli.compose.GitRevision;
 import io.stackctl.cli.compose.LocalProject;
 import io.stackctl.cli.compose.StackInput;
 import io.stackctl.cli.framework.AcceptOption;
@@ -14,6 +15,7 @@ import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.plan.RollbackOptions;
 import io.stackctl.release.RollbackIntent;
+import io.stackctl.release.RollbackPurpose;
 import io.stackctl.release.Rollbacks;
 import io.stackctl.wire.LockHolder;
 import java.util.Optional;
@@ -33,14 +35,17 @@ import picocli.CommandLine.Parameters;
             "",
             "Services, their images, and their secrets and configs are rolled back together, as a new revision.",
             "Data in volumes stays as it is, so a database migration is not undone.",
-            "Repeating a rollback changes nothing, and neither does a rollback shortly after your deploy was refused. "
-                    + "To go further back, or to return to a release that was rolled back, use --to.",
-            "A rollback that would bring back a secret that a converged release replaced is refused until you "
+            "Repeating a rollback changes nothing. To go further back, or to return to a release that was rolled back, use --to N.",
+            "Without --to, the command declines shortly after your deploy was refused. With CI set, it undoes only a failed "
+                    + "release or one of the job's commit; a job that a person starts should use --to previous.",
+            "A rollback that would bring back a secret or password that a converged release replaced is refused until you "
                     + "pass --keep-secrets or --accept.",
             "Exit codes: 0 converged; 4 failed; 5 timed out; 6 tasks cannot be placed; 7 stack locked or "
-                    + "rollback superseded; 8 a hazard was not accepted; 130 interrupted."
+                    + "rollback superseded; 8 declined, or a hazard was not accepted; 130 interrupted."
         })
 public final class RollbackCommand implements Callable<Integer>, ProjectCommand, GroupedOptions {
+    private static final String PREVIOUS = "previous";
+
     private final CommandContext context;
 
     @Parameters(paramLabel = "STACK", description = "Name of the stack")
@@ -48,9 +53,10 @@ public final class RollbackCommand implements Callable<Integer>, ProjectCommand,
 
     @Option(
             names = "--to",
-            paramLabel = "N",
-            description = "Revision to restore (default: the latest converged revision before the current one)")
-    private long targetRevision;
+            paramLabel = "N|previous",
+            description =
+                    "Revision to restore; previous is the one before the latest release, and spares upgraded data")
+    private String target = "";
 
     @Option(
             names = {"-m", "--message"},
@@ -63,7 +69,7 @@ public final class RollbackCommand implements Callable<Integer>, ProjectCommand,
 
     @Option(
             names = "--keep-secrets",
-            description = "Keep the current values of secrets, instead of restoring the earlier ones")
+            description = "Keep the current secrets and passwords, instead of restoring the earlier ones")
     private boolean keepSecrets;
 
     @Mixin
@@ -89,26 +95,40 @@ public final class RollbackCommand implements Callable<Integer>, ProjectCommand,
     @Override
     public Integer call() throws Exception {
         StackNames.check(stack);
-        if (targetRevision < 0) {
-            throw CommandException.error("--to must be a revision number, as shown by stackctl history");
-        }
+        long targetRevision = targetRevision();
         try (var client = context.connect()) {
             // This comes before the wait for the lock, because its holder may roll back or deploy meanwhile.
             Optional<StackRevision> seen =
                     targetRevision > 0 ? Optional.empty() : client.stack(stack).flatMap(Stack::current);
-            RollbackIntent intent = intent(seen);
-            var options = new RollbackOptions(allowPending, keepSecrets, accept.given(), followsFailedDeploy(seen));
+            RollbackIntent intent = intent(targetRevision, seen);
+            var options = new RollbackOptions(allowPending, keepSecrets, accept.given(), purpose(seen));
             return new RollbackRun(context, wait, lockOption, stack, LockHolder.ROLLBACK)
                     .run(
                             client,
                             lock -> client.rollback(stack, intent, StackInput.author(context), message, options, lock))
                     .number();
         } catch (ClusterException failure) {
-            throw failure.hazards().isEmpty() ? failure : AcceptOption.refusal(context, failure.hazards());
+            if (failure.reason() != ClusterException.Reason.HAZARD) {
+                throw failure;
+            }
+            throw failure.hazards().isEmpty()
+                    ? RollbackRun.declined(context, String.valueOf(failure.getMessage()), failure.details())
+                    : AcceptOption.refusal(context, failure.hazards());
         }
     }
 
-    private RollbackIntent intent(Optional<StackRevision> current) {
+    /** 0 unless {@code --to} has a number. */
+    private long targetRevision() throws CommandException {
+        if (target.isEmpty() || target.equals(PREVIOUS)) {
+            return 0;
+        }
+        if (!target.matches("\\d{1,18}")) {
+            throw CommandException.error("--to must be previous, or a revision number as shown by stackctl history");
+        }
+        return Long.parseLong(target);
+    }
+
+    private static RollbackIntent intent(long targetRevision, Optional<StackRevision> current) {
         if (targetRevision > 0) {
             return new RollbackIntent.ToRevision(targetRevision);
         }
@@ -117,8 +137,16 @@ public final class RollbackCommand implements Callable<Integer>, ProjectCommand,
                 .orElseGet(RollbackIntent.Back::new);
     }
 
-    private boolean followsFailedDeploy(Optional<StackRevision> current) {
-        return current.isPresent()
-                && new FailedDeploys(context).hasOneSince(stack, current.get().at());
+    private RollbackPurpose purpose(Optional<StackRevision> current) {
+        if (target.equals(PREVIOUS)) {
+            return new RollbackPurpose.Previous();
+        }
+        if (current.isPresent()
+                && new FailedDeploys(context).hasOneSince(stack, current.get().at())) {
+            return new RollbackPurpose.RefusedDeploy();
+        }
+        return context.isPipeline()
+                ? new RollbackPurpose.OwnRelease(GitRevision.ofJob(context))
+                : new RollbackPurpose.Latest();
     }
 }

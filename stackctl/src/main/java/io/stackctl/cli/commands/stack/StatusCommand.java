@@ -5,6 +5,7 @@ import io.stackctl.cli.client.ListedProblems;
 import io.stackctl.cli.client.Responses;
 import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.client.state.BackupOverview;
+import io.stackctl.cli.compose.LocalProject;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.framework.ExitCode;
@@ -55,7 +56,8 @@ public final class StatusCommand implements Callable<Integer> {
     @Parameters(
             arity = "0..1",
             paramLabel = "STACK",
-            description = "Name of the stack (default: one row for each stack)")
+            description =
+                    "Name of the stack (default: the deployed project in this directory, or else one row for each stack)")
     private @Nullable String stack;
 
     @Option(names = "--wait", description = "Follow the stack's latest deploy until it has converged or failed")
@@ -90,6 +92,9 @@ public final class StatusCommand implements Callable<Integer> {
         checkArguments();
         Output output = format.output();
         try (var client = context.connect()) {
+            if (stack == null) {
+                stack = deployedProject(client).orElse(null);
+            }
             List<StackReport> reports = read(client);
             if (stack != null && reports.isEmpty()) {
                 throw CommandException.error("nothing found in stack: " + stack + StackNames.didYouMean(client, stack));
@@ -111,7 +116,7 @@ public final class StatusCommand implements Callable<Integer> {
         if (stack != null) {
             StackNames.check(stack);
         }
-        if (wait && stack == null) {
+        if (wait && stack == null && project().isEmpty()) {
             throw CommandException.error("--wait requires the name of a stack");
         }
         if (wait && context.globals().stale) {
@@ -119,6 +124,20 @@ public final class StatusCommand implements Callable<Integer> {
         }
         if (!wait && timeout != null) {
             throw CommandException.error("--timeout requires --wait");
+        }
+    }
+
+    private Optional<String> deployedProject(ClusterClient client) throws ClusterException, InterruptedException {
+        Optional<String> name = project();
+        return name.isPresent() && (wait || client.stack(name.get()).isPresent()) ? name : Optional.empty();
+    }
+
+    /** A broken compose file must not hide the cluster's state during an incident. */
+    private Optional<String> project() {
+        try {
+            return LocalProject.stack(context);
+        } catch (CommandException _) {
+            return Optional.empty();
         }
     }
 

@@ -17,6 +17,7 @@ import io.stackctl.node.control.request.StackRequests;
 import io.stackctl.node.control.rpc.Replies;
 import io.stackctl.plan.RollbackOptions;
 import io.stackctl.release.RollbackIntent;
+import io.stackctl.release.RollbackPurpose;
 import io.stackctl.simulation.engine.Images;
 import io.stackctl.simulation.engine.World;
 import io.stackctl.simulation.operator.Handlers;
@@ -129,13 +130,15 @@ public final class SimulatedManager extends ControlGrpc.ControlImplBase implemen
                 message.getAuthor(),
                 message.getMessage(),
                 new RollbackOptions(
-                        message.getAllowPending(), message.getKeepSecrets(), message.getAcceptList(), false));
+                        message.getAllowPending(),
+                        message.getKeepSecrets(),
+                        message.getAcceptList(),
+                        new RollbackPurpose.Latest()));
         var begun = handlers.query(request).orElseThrow(() -> new AssertionError(handlers.refusal()));
         world.settle(STEP);
         Replies.respond(
                 observer,
-                () -> atCurrentRevision(
-                        DeployReplies.ofRollback(begun, message.getName(), world.state, new PlanRehearsals())));
+                () -> atCurrentRevision(DeployReplies.ofRollback(begun, request, world.state, new PlanRehearsals())));
     }
 
     @Override
