@@ -80,22 +80,21 @@ final class DeployRequests {
             throw new DecodeException(
                     "--strict-images requires a digest for every image: " + String.join("; ", unchecked.warnings()));
         }
-        return new Decoded(
-                new DeployRequests(vault, registryCredentials).request(message, resolved.spec()),
-                unchecked,
-                imageFailure(message, resolved, state));
+        var request = new DeployRequests(vault, registryCredentials).request(message, resolved.spec());
+        var recorded = RecordedDigests.of(stack, request, unchecked, state);
+        Optional<String> failure = imageFailure(message, unchecked.describe(recorded.blocking()), state);
+        return new Decoded(request, failure.isPresent() ? unchecked : unchecked.keeping(recorded.kept()), failure);
     }
 
     /** {@code --resolve-image changed} consents to the recorded digests, and a retry must get its original response. */
     private static Optional<String> imageFailure(
-            DeployRequest message, ImageDigests.Resolved<StackSpec> resolved, ClusterState state) {
+            DeployRequest message, Optional<String> failedLookups, ClusterState state) {
         if (message.getResolveImage() == ResolveImageMessage.RESOLVE_IMAGE_CHANGED
                 || state.requests().contains(new RequestId(message.getRequestId()))) {
             return Optional.empty();
         }
-        return resolved.unchecked()
-                .describeRecordedTags(resolved.spec().services(), state)
-                .map(failure -> failure + ". To deploy with the images that run now, add --resolve-image changed");
+        return failedLookups.map(
+                failure -> failure + ". To deploy with the images that run now, add --resolve-image changed");
     }
 
     private static DeployOptions options(DeployRequest message) throws DecodeException {

@@ -63,7 +63,8 @@ final class ServiceMessages {
         var spec = decode(message.getSpec(), state);
         var registryCredentials = digests.verify(sentCredentials, List.of(spec), state);
         var resolved = resolve(spec, message.getOptions(), state, digests, registryCredentials);
-        var recorded = resolved.unchecked().describeRecordedTags(List.of(resolved.spec()), state);
+        var unchecked = resolved.unchecked();
+        var recorded = unchecked.describe(unchecked.withRecordedDigest(List.of(resolved.spec()), state));
         if (recorded.isPresent() && !state.requests().contains(new RequestId(message.getRequestId()))) {
             throw new DecodeException(
                     "nothing was changed: " + recorded.get() + ". To keep the image that runs now, omit --image");

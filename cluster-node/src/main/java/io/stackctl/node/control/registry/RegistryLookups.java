@@ -8,23 +8,31 @@ import io.stackctl.node.docker.image.RegistryAccess;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.ServiceSpec;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * The results of registry lookups, by requested image name.
  *
  * @param failed for each failed lookup, the reason and the remedy
  * @param denied the reason and the remedy for each refusal of access, even if the image was then found anonymously
+ * @param unavailable the failed lookups whose registry neither denied access nor reported the image as missing
  */
 record RegistryLookups(
-        SortedMap<String, RegistryImage> found, SortedMap<String, String> failed, SortedMap<String, String> denied) {
+        SortedMap<String, RegistryImage> found,
+        SortedMap<String, String> failed,
+        SortedMap<String, String> denied,
+        SortedSet<String> unavailable) {
     RegistryLookups {
         found = Immutable.sorted((Map<String, RegistryImage>) found);
         failed = Immutable.sorted((Map<String, String>) failed);
         denied = Immutable.sorted((Map<String, String>) denied);
+        unavailable = Collections.unmodifiableSortedSet(new TreeSet<>(unavailable));
     }
 
     /**
@@ -36,6 +44,7 @@ record RegistryLookups(
         var found = new TreeMap<String, RegistryImage>();
         var failed = new TreeMap<String, String>();
         var denied = new TreeMap<String, String>();
+        var unavailable = new TreeSet<String>();
         var queries = logins.queries();
         loginsByImage(services, logins).forEach((image, login) -> {
             try {
@@ -45,6 +54,8 @@ record RegistryLookups(
             } catch (RuntimeFailure failure) {
                 if (failure.kind() == RuntimeFailure.Kind.LOGIN) {
                     denied.put(image, describeDenial(image, failure, login, logins));
+                } else if (failure.kind() != RuntimeFailure.Kind.NOT_FOUND) {
+                    unavailable.add(image);
                 }
                 failed.put(
                         image,
@@ -52,7 +63,7 @@ record RegistryLookups(
                                 image, RegistryAccess.safeMessage(failure) + "; cannot check for a newer image"));
             }
         });
-        return new RegistryLookups(found, failed, denied);
+        return new RegistryLookups(found, failed, denied, unavailable);
     }
 
     /** Starts the lookups without waiting for them. */

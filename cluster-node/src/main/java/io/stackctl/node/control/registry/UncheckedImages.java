@@ -19,12 +19,17 @@ import java.util.stream.Stream;
  * @param services the names of the services that use these images
  * @param warnings one warning per image
  * @param errors the registry's error for each image
+ * @param unavailable the images whose registry is down, as opposed to one that denies access or lacks the image
  * @param notes remarks about images that were found
  */
 public record UncheckedImages(
-        List<String> services, List<String> warnings, SortedMap<String, String> errors, List<String> notes) {
+        List<String> services,
+        List<String> warnings,
+        SortedMap<String, String> errors,
+        List<String> unavailable,
+        List<String> notes) {
     public static final UncheckedImages NONE =
-            new UncheckedImages(List.of(), List.of(), Immutable.emptyMap(), List.of());
+            new UncheckedImages(List.of(), List.of(), Immutable.emptyMap(), List.of(), List.of());
 
     private static final int MAX_LISTED_SERVICES = 5;
 
@@ -32,6 +37,7 @@ public record UncheckedImages(
         services = List.copyOf(services);
         warnings = List.copyOf(warnings);
         errors = Immutable.sorted(errors);
+        unavailable = List.copyOf(unavailable);
         notes = List.copyOf(notes);
     }
 
@@ -52,30 +58,46 @@ public record UncheckedImages(
             warnings.add(
                     "cannot resolve the digest of image " + image + " for " + formatServices(names) + ": " + reason);
         });
-        return new UncheckedImages(services, warnings, errors, notes);
+        return new UncheckedImages(services, warnings, errors, List.copyOf(lookups.unavailable()), notes);
     }
 
     public UncheckedImages withWarnings(List<String> more) {
         return new UncheckedImages(
-                services, Stream.concat(more.stream(), warnings.stream()).toList(), errors, notes);
+                services, Stream.concat(more.stream(), warnings.stream()).toList(), errors, unavailable, notes);
     }
 
-    /**
-     * Describes the tags for which a service has recorded a digest, and which may have moved since. Empty if there are
-     * none.
-     *
-     * @param requested the services after their lookups
-     */
-    public Optional<String> describeRecordedTags(List<ServiceSpec> requested, ClusterState state) {
+    /** Of the services after their lookups, returns those that have recorded a digest for a tag that may have moved since. */
+    public List<ServiceSpec> withRecordedDigest(List<ServiceSpec> requested, ClusterState state) {
+        return requested.stream()
+                .filter(service -> services.contains(service.name()))
+                .filter(service -> Lookup.serviceByName(state, service.name())
+                        .filter(live -> Images.hasKnownDigest(service, state.spec(live)))
+                        .isPresent())
+                .toList();
+    }
+
+    public boolean isRegistryDown(ServiceSpec service) {
+        return unavailable.contains(service.container().image());
+    }
+
+    /** Adds a warning that names the services that a deploy leaves on their recorded digests. */
+    public UncheckedImages keeping(List<ServiceSpec> kept) {
+        if (kept.isEmpty()) {
+            return this;
+        }
+        String warning = formatServices(kept.stream().map(ServiceSpec::name).toList())
+                + (kept.size() == 1 ? " keeps its recorded digest" : " keep their recorded digests")
+                + "; to check for a newer image, deploy again when the registry is available";
+        return new UncheckedImages(
+                services, Stream.concat(warnings.stream(), Stream.of(warning)).toList(), errors, unavailable, notes);
+    }
+
+    /** Describes the failed lookups of some of the unchecked services. Empty if there are none. */
+    public Optional<String> describe(List<ServiceSpec> unchecked) {
         var users = new TreeMap<String, List<String>>();
-        for (var service : requested) {
-            if (services.contains(service.name())
-                    && Lookup.serviceByName(state, service.name())
-                            .filter(live -> Images.hasKnownDigest(service, state.spec(live)))
-                            .isPresent()) {
-                users.computeIfAbsent(service.container().image(), _ -> new ArrayList<>())
-                        .add(service.name());
-            }
+        for (var service : unchecked) {
+            users.computeIfAbsent(service.container().image(), _ -> new ArrayList<>())
+                    .add(service.name());
         }
         if (users.isEmpty()) {
             return Optional.empty();
