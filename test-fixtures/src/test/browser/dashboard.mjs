@@ -118,6 +118,9 @@ async function readLogs() {
   assert.deepEqual(await logs.locator('mark').allTextContents(), ['refused (', 'refused (']);
   await see('For older lines, use stackctl logs', logs);
   await photograph('logs');
+  await page.reload();
+  await see('2 of 4 lines', logs);
+  assert.equal(await logs.getByRole('searchbox').inputValue(), 'REFUSED (');
   await logs.getByRole('combobox').selectOption({ label: 'demo_web.2' });
   await see('1 of 2 lines', logs);
   assert.deepEqual(await logs.locator('.source').allTextContents(), ['demo_web.2 fake']);
@@ -157,6 +160,12 @@ async function scaleAService() {
   await replicas.fill('3');
   await replicas.press('Enter');
   await see('would use separate copies', dialog);
+  await Promise.all([page.waitForResponse(/\/do\?/), replicas.press('Enter')]);
+  await see('would use separate copies', dialog);
+  await dialog.getByLabel('This is intended').check();
+  await replicas.fill('4');
+  assert.ok(!await dialog.getByLabel('This is intended').isChecked(), 'consent applies to one replica count');
+  await replicas.fill('3');
   await dialog.getByLabel('This is intended').check();
   await photograph('hazard');
   await replicas.press('Enter');
@@ -266,6 +275,11 @@ async function checkServiceTaskAndNode() {
   await see('shop_data', region('Volumes'));
   await see('MiB', region('Usage'));
   await photograph('node');
+  await page.goto(`${address}#/nodes/nowhere`);
+  await heading('This node is not in the cluster');
+  await page.goto(`${address}#/nodes/fake`);
+  await see('shop_data', region('Volumes'));
+  await see('MiB', region('Usage'));
   await link('Nodes').click();
   await see('MiB', region('Usage'));
   await photograph('nodes');
@@ -459,7 +473,11 @@ async function decideAboutChangingCanaries() {
   await link('web', region('demo')).click();
   await see('app:2', page.locator('.heading'));
   await button('Restart').click();
-  await confirmInVain('Restart', 'during its canary');
+  await see('during its canary', dialog);
+  assert.doesNotMatch(await dialog.innerText(), /are replaced/);
+  assert.deepEqual(await dialog.getByRole('button').allTextContents(), ['Close']);
+  await photograph('cannot-restart');
+  await button('Close', dialog).click();
   await ask('expect app:2 app:3');
   await button('Abort', card).click();
   await see('Abort revision 5 of demo?', dialog);
@@ -542,9 +560,17 @@ async function lateScenario() {
   assert.equal(await revision(6).locator('.reason').count(), 0);
   await see('missing:1', revision(4).locator('.reason'));
   await photograph('outcomes');
+  for (const [number, warning] of [[2, 'Revision 2 was rolled back by'], [4, /Revision 4 did not converge: .*missing:1/]]) {
+    await button(`Roll back to ${number}`).click();
+    await see(warning, dialog);
+    await photograph('bad-revision');
+    await button('Cancel', dialog).click();
+  }
 
   await see('converged', revision(7));
   await button('Roll back to 5').click();
+  await see('nothing', changes);
+  assert.equal(await dialog.locator('.caution').count(), 0);
   await button('Roll back', dialog).click();
   await see('Nothing was changed', page.locator('.notices'));
   assert.doesNotMatch(await page.locator('.notices').innerText(), /Rolling back/);
@@ -584,6 +610,116 @@ async function interruptedScenario() {
   await see('The result is unknown', dialog.getByRole('alert'));
 }
 
+const notices = page.locator('.notices');
+
+async function checkNoticeOfARollback() {
+  await ask('release app:2');
+  await see('app:2', page.locator('.heading'));
+  await button('Roll back').click();
+  await button('Roll back', dialog).click();
+  await see('Rolling back demo to revision 1', notices);
+  // The focus keeps the notice open.
+  await button('Dismiss').focus();
+  assert.doesNotMatch(await notices.innerText(), /leaving revision/);
+  await notices.getByText('Details').click();
+  await see('leaving revision 2', notices);
+  await photograph('notice-details');
+  await notices.getByText('Details').click();
+  await photograph('notice');
+  for (const colorScheme of ['dark', 'light']) {
+    await page.emulateMedia({ colorScheme });
+    const [text, background] = await button('Dismiss').evaluate(node => [getComputedStyle(node).color, getComputedStyle(node).backgroundColor]);
+    assert.notEqual(text, background, `the label is visible in ${colorScheme} mode`);
+  }
+  await page.setViewportSize(PHONE);
+  assert.ok((await notices.boundingBox()).height < PHONE.height / 6, 'the notice leaves the page visible');
+  await page.setViewportSize(DESKTOP);
+  await page.getByRole('heading', { level: 1 }).click();
+  await notices.locator('.notice').waitFor({ state: 'detached' });
+}
+
+async function scaleTo(replicas) {
+  await button('Scale').click();
+  await dialog.getByLabel('Replicas').fill(replicas);
+  await button('Scale', dialog).click();
+}
+
+async function wordingScenario() {
+  await page.goto(`${address}#/services/demo_web`);
+  await checkNoticeOfARollback();
+  await ask('stackctl status --wait demo');
+  await page.reload();
+  await scaleTo('2');
+  await see('The replica count of demo_web was not changed', notices);
+  await page.reload();
+  await scaleTo('2');
+  await see('Nothing was changed', notices);
+
+  await ask('stackctl service update --placement-pref-add spread=node.labels.zoen --replicas 1 demo_web');
+  await see('1/1', page.locator('.heading'));
+  await page.clock.install();
+  await scaleTo('3');
+  await see('spreading over node.labels.zoen', notices);
+  await page.mouse.move(0, 400);
+  await photograph('notice-warning');
+  await page.clock.fastForward('01:00');
+  await button('Dismiss').click();
+  await notices.locator('.notice').waitFor({ state: 'detached' });
+}
+
+async function meetSecretHazard(number) {
+  await page.reload();
+  await button(`Roll back to ${number}`).click();
+  await button('Roll back', dialog).click();
+  await see('may have leaked', dialog);
+  await see('token', changes);
+}
+
+/** No single node has a second hazard beside that of a secret, so the first response is made up. */
+async function keepSecretsAndAcceptAnotherHazard() {
+  const json = { code: 8, harm: 'two kinds of harm', accept: 'detach:demo_data,secret:demo_token' };
+  await page.route(/\/do\?/, route => route.fulfill({ json }), { times: 1 });
+  await button('Roll back to 2').click();
+  await button('Roll back', dialog).click();
+  await dialog.getByLabel('Keep the current secrets').check();
+  await see('two kinds of harm', dialog);
+  await dialog.getByLabel('This is intended').check();
+  await see('app:2 -> app:1', changes);
+  assert.doesNotMatch(await changes.innerText(), /token/);
+  const [sent] = await Promise.all([page.waitForRequest(/\/do\?/), button('Roll back', dialog).click()]);
+  assert.match(sent.url(), /accept=detach%3Ademo_data&secrets=keep$/);
+  await see('Rolling back demo to revision 2', notices);
+}
+
+async function secretsScenario() {
+  await ask('release app:1 first');
+  await ask('release app:1 second');
+  await page.goto(`${address}#/stacks/demo/revisions`);
+  await meetSecretHazard(2);
+  await photograph('secret-hazard');
+  await dialog.getByLabel('Keep the current secrets').check();
+  await see('Only secrets differ', dialog);
+  assert.ok(await button('Roll back', dialog).isDisabled());
+  await photograph('only-secrets');
+
+  await ask('release app:2 second');
+  await meetSecretHazard(2);
+  await dialog.getByLabel('Keep the current secrets').check();
+  await see('app:2 -> app:1', changes);
+  await see('keeps its current secrets', dialog);
+  assert.doesNotMatch(await dialog.innerText(), /token|secrets and configs/);
+  await photograph('keep-secrets');
+  await button('Close', dialog).click();
+  await keepSecretsAndAcceptAnotherHazard();
+  await ask('stackctl status --wait demo');
+  await ask('expect app:1');
+
+  await meetSecretHazard(2);
+  await dialog.getByLabel('Restore the earlier secrets').check();
+  await button('Roll back', dialog).click();
+  await see('secret demo_token returns to its earlier value', notices.locator('.warnings'));
+}
+
 const SCENARIOS = {
   service: serviceScenario,
   stack: stackScenario,
@@ -593,6 +729,8 @@ const SCENARIOS = {
   concurrent: concurrentScenario,
   late: lateScenario,
   interrupted: interruptedScenario,
+  wording: wordingScenario,
+  secrets: secretsScenario,
 };
 
 try {

@@ -44,12 +44,13 @@ record DashboardCommandRunner(CommandContext context) implements CommandRunner {
         childContext.reserveStderr();
         var hazards = new ArrayList<Hazard>();
         int code = Stackctl.run(childContext, hazards, line.toArray(String[]::new));
-        return new Result(
-                code,
-                output.toString(StandardCharsets.UTF_8),
-                notices.toString(StandardCharsets.UTF_8),
-                hazards,
-                condition.effect());
+        String stderr = notices.toString(StandardCharsets.UTF_8);
+        // Of the detached commands, only the rollback of a stack prints progress.
+        String warnings = condition
+                .rollbackWarnings()
+                .map(lines -> String.join("\n", lines))
+                .orElse(stderr);
+        return new Result(code, output.toString(StandardCharsets.UTF_8), stderr, warnings, hazards, condition.effect());
     }
 
     private record ConditionalConnector(CommandContext.Connector connector, ConditionalChange condition)

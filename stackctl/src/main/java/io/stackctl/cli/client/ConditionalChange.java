@@ -9,16 +9,20 @@ import io.grpc.ForwardingClientCallListener.SimpleForwardingClientCallListener;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
+import io.stackctl.plan.DataLoss;
 import io.stackctl.release.SeenVersion;
+import io.stackctl.wire.DecodeException;
 import io.stackctl.wire.SeenVersionCodec;
 import io.stackctl.wire.proto.DeployReply;
 import io.stackctl.wire.proto.OperateRequest;
 import io.stackctl.wire.proto.RollbackServiceRequest;
 import io.stackctl.wire.proto.RollbackStackRequest;
 import io.stackctl.wire.proto.SeenVersionsMessage;
+import io.stackctl.wire.proto.ServiceReply;
 import io.stackctl.wire.proto.UpdateServiceRequest;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Makes one command conditional on what a person saw, and learns what became of it. Only the command's first change has the
@@ -45,6 +49,7 @@ public final class ConditionalChange implements ClientInterceptor {
     private final SeenVersionsMessage seen;
     private volatile boolean accepted;
     private volatile Effect effect = Effect.NONE;
+    private volatile Optional<DeployReply> rollbackReply = Optional.empty();
 
     public ConditionalChange(List<SeenVersion> seen) {
         this.seen = SeenVersionCodec.toMessage(seen);
@@ -52,6 +57,23 @@ public final class ConditionalChange implements ClientInterceptor {
 
     public Effect effect() {
         return effect;
+    }
+
+    /** The manager's warnings about a stack's rollback, including lost data. Empty if the command began no such rollback. */
+    public Optional<List<String>> rollbackWarnings() {
+        try {
+            if (rollbackReply.isEmpty()) {
+                return Optional.empty();
+            }
+            Responses.DeployResult result = ResponseMessages.deployResult(rollbackReply.get());
+            return Optional.of(Stream.concat(
+                            result.warnings().stream(),
+                            result.dataLoss().stream().map(DataLoss::report))
+                    .toList());
+        } catch (DecodeException _) {
+            // The command has failed on the same response, and says so itself.
+            return Optional.empty();
+        }
     }
 
     @Override
@@ -67,8 +89,7 @@ public final class ConditionalChange implements ClientInterceptor {
                             public void onMessage(R response) {
                                 if (isChange) {
                                     accepted = true;
-                                    boolean noOp = response instanceof DeployReply reply && !reply.getChanged();
-                                    effect = noOp ? Effect.NONE : Effect.CHANGED;
+                                    record(response);
                                 }
                                 super.onMessage(response);
                             }
@@ -95,6 +116,18 @@ public final class ConditionalChange implements ClientInterceptor {
                 super.sendMessage(isChange && !accepted ? (Q) conditional.orElseThrow() : request);
             }
         };
+    }
+
+    private void record(Object response) {
+        boolean changed = switch (response) {
+            case DeployReply reply -> {
+                rollbackReply = Optional.of(reply);
+                yield reply.getChanged();
+            }
+            case ServiceReply reply -> reply.getChanged();
+            default -> true;
+        };
+        effect = changed ? Effect.CHANGED : Effect.NONE;
     }
 
     /** Empty for a request that takes no condition. */

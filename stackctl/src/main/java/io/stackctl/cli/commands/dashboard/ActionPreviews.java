@@ -3,6 +3,8 @@ package io.stackctl.cli.commands.dashboard;
 import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.commands.stack.RevisionChanges;
+import io.stackctl.release.SecretChanges;
+import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.StackSpec;
 import io.stackctl.template.Value;
 import java.util.List;
@@ -21,16 +23,20 @@ final class ActionPreviews {
 
     /**
      * Compares a {@code service} with its previous spec, or two revisions of a {@code stack}, {@code from} and {@code to}.
-     * Revision 0 stands for what the stack runs now. Returns empty if the parameters name no such pair.
+     * Revision 0 stands for what the stack runs now. With {@code secrets=keep}, replaced secrets do not return. Returns empty if
+     * the parameters name no such pair.
      */
     Optional<Value> changes(Map<String, String> parameters) throws ClusterException, InterruptedException {
+        boolean keepsSecrets = parameters.getOrDefault("secrets", "").equals("keep");
         String service = parameters.getOrDefault("service", "");
         if (!service.isEmpty()) {
             return client.services(Optional.empty(), List.of(service)).services().stream()
                     .findFirst()
                     .flatMap(found -> found.previousSpec()
-                            .map(previous ->
-                                    RevisionChanges.edits(found.stackName().orElse(""), found.spec(), previous)))
+                            .map(previous -> RevisionChanges.edits(
+                                    found.stackName().orElse(""),
+                                    found.spec(),
+                                    keepsSecrets ? withSecretsOf(found.spec(), previous) : previous)))
                     .map(lines -> Value.of(lines.stream().map(" "::concat).toList()));
         }
         String stack = parameters.getOrDefault("stack", "");
@@ -39,7 +45,29 @@ final class ActionPreviews {
         if (!from.matches(REVISION) || !to.matches(REVISION)) {
             return Optional.empty();
         }
-        return Optional.of(Value.of(RevisionChanges.edits(spec(stack, from), spec(stack, to))));
+        StackSpec current = spec(stack, from);
+        StackSpec target = spec(stack, to);
+        return Optional.of(
+                Value.of(RevisionChanges.edits(current, keepsSecrets ? withSecretsOf(current, target) : target)));
+    }
+
+    private static StackSpec withSecretsOf(StackSpec current, StackSpec target) {
+        List<ServiceSpec> services = target.services().stream()
+                .map(restored -> current.services().stream()
+                        .filter(running -> running.name().equals(restored.name()))
+                        .findFirst()
+                        .map(running -> withSecretsOf(running, restored))
+                        .orElse(restored))
+                .toList();
+        return target.withServices(services).withContents(current.secrets(), target.configs());
+    }
+
+    private static ServiceSpec withSecretsOf(ServiceSpec current, ServiceSpec target) {
+        var container = target.container();
+        var secrets = container.secrets().stream()
+                .map(secret -> SecretChanges.successor(current, secret).orElse(secret))
+                .toList();
+        return target.withContainer(container.withFiles(secrets, container.configs()));
     }
 
     private StackSpec spec(String stack, String revision) throws ClusterException, InterruptedException {

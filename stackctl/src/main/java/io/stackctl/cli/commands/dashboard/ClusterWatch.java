@@ -29,6 +29,7 @@ import java.util.concurrent.locks.ReentrantLock;
 final class ClusterWatch implements AutoCloseable {
     private final ClusterClient client;
     private final InstantSource clock;
+    private final UndoSpecs undoSpecs;
     private final Thread refresher;
     private final Thread listener;
     private final Semaphore newRevisions = new Semaphore(0);
@@ -49,6 +50,7 @@ final class ClusterWatch implements AutoCloseable {
     ClusterWatch(ClusterClient client, InstantSource clock) {
         this.client = client;
         this.clock = clock;
+        this.undoSpecs = new UndoSpecs(client);
         this.refresher = Thread.ofVirtual().name("watch").start(this::run);
         this.listener = Thread.ofVirtual().name("revisions").start(this::listenForRevisions);
     }
@@ -160,7 +162,7 @@ final class ClusterWatch implements AutoCloseable {
         stacks = queryOrFallback(client::stacks, List.<Responses.StackSummary>of()).stream()
                 .map(Responses.StackSummary::stack)
                 .toList();
-        tasks = client.tasks(Optional.empty(), List.of());
+        tasks = undoSpecs.addTo(client.tasks(Optional.empty(), List.of()), stacks);
         backups = queryOrFallback(client.backups()::describe, BackupOverview.NONE);
     }
 

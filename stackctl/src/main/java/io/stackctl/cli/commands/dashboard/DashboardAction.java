@@ -1,5 +1,6 @@
 package io.stackctl.cli.commands.dashboard;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,9 +45,11 @@ final class DashboardAction {
     }
 
     private static List<String> rollback(Map<String, String> parameters, String... command) {
-        return parameters.getOrDefault("secrets", "").equals("keep")
-                ? Stream.concat(Stream.of(command), Stream.of("--keep-secrets")).toList()
-                : accepting(parameters, command);
+        var line = new ArrayList<>(accepting(parameters, command));
+        if (parameters.getOrDefault("secrets", "").equals("keep")) {
+            line.add("--keep-secrets");
+        }
+        return line;
     }
 
     /** Appends the tokens of the hazards that the person has accepted, which are separated by commas. */

@@ -53,8 +53,21 @@ public final class DashboardServer implements AutoCloseable {
 
     /** Runs a stackctl command line on behalf of the user. */
     public interface CommandRunner {
-        /** The exit code of a command, what it wrote to stdout and to stderr, the hazards for which it was refused, and its effect. */
-        record Result(int code, String output, String notices, List<Hazard> hazards, ConditionalChange.Effect effect) {}
+        /**
+         * What became of a command.
+         *
+         * @param output what it wrote to stdout
+         * @param notices what it wrote to stderr
+         * @param warnings the notices that a person must read, without the progress
+         * @param hazards the hazards for which it was refused
+         */
+        record Result(
+                int code,
+                String output,
+                String notices,
+                String warnings,
+                List<Hazard> hazards,
+                ConditionalChange.Effect effect) {}
 
         /** The manager refuses the command if one of the {@code seen} versions is no longer current. */
         Result run(List<String> line, List<SeenVersion> seen);
@@ -246,6 +259,7 @@ public final class DashboardServer implements AutoCloseable {
                         .put("effect", JsonValues.lowerCase(result.effect()))
                         .put("text", Value.of(result.output() + result.notices()))
                         .put("notices", Value.of(result.notices()))
+                        .put("warnings", Value.of(result.warnings()))
                         .put(
                                 "harm",
                                 Value.of(HazardText.lines(result.hazards()).stream()

@@ -84,7 +84,9 @@ final class LastUpdate {
         if (stack == null) {
             return Optional.empty();
         }
-        var specs = client.tasks(Optional.empty(), List.of(service.name())).specs();
+        var specs = new UndoSpecs(client)
+                .addTo(client.tasks(Optional.empty(), List.of(service.name())), List.of(stack))
+                .specs();
         Optional<StackRevision> release =
                 UndoScope.releaseOf(service, stack, specs).filter(revision -> !revision.awaitsPreDeploy());
         Optional<SpecKey> key = release.flatMap(

@@ -1,6 +1,7 @@
 package io.stackctl.cli.commands.dashboard;
 
 import io.stackctl.cli.client.Responses;
+import io.stackctl.cli.commands.service.RestartRefusal;
 import io.stackctl.cli.listing.Filters;
 import io.stackctl.cli.listing.ServiceRows;
 import io.stackctl.cluster.Node;
@@ -64,6 +65,7 @@ final class ServiceFields {
                         "schedule",
                         new Fields().put("cron", Value.of(schedule.cron())).put("zone", Value.of(schedule.zone()))));
         service.service().due().ifPresent(due -> fields.put("due", JsonValues.time(due.at())));
+        RestartRefusal.of(service).ifPresent(refusal -> fields.put("restartRefusal", Value.of(refusal)));
         UndoScope undo = UndoScope.of(service, stack, tasks.specs());
         return fields.put("stack", Value.of(service.stackName().orElse("")))
                 .put("changed", JsonValues.time(service.service().updatedAt()))

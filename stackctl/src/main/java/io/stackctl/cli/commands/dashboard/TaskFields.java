@@ -112,7 +112,7 @@ final class TaskFields {
                 .isPresent();
     }
 
-    /** The specs of the listed tasks. */
+    /** All specs of the listing. */
     Map<SpecKey, ServiceSpec> specs() {
         return response.specs();
     }

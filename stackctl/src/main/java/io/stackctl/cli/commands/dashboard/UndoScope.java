@@ -23,7 +23,7 @@ enum UndoScope {
     /** The service's last update. */
     SERVICE;
 
-    /** {@code stack} is empty for a standalone service. {@code specs} are those of the listed tasks. */
+    /** {@code stack} is empty for a standalone service. {@code specs} include those of {@link UndoSpecs}. */
     static UndoScope of(ServiceState state, Optional<Stack> stack, Map<SpecKey, ServiceSpec> specs) {
         Service service = state.service();
         if (service.preDeploy()
@@ -39,9 +39,8 @@ enum UndoScope {
         }
         // Scaling is undone by scaling.
         boolean updated = service.previous()
-                .filter(version -> Optional.ofNullable(specs.get(new SpecKey(service.id(), version)))
-                        .filter(previous -> Scaling.only(previous, state.spec()))
-                        .isEmpty())
+                .map(version -> specs.get(new SpecKey(service.id(), version)))
+                .filter(previous -> !Scaling.only(previous, state.spec()))
                 .isPresent();
         return updated ? SERVICE : NONE;
     }
@@ -62,7 +61,7 @@ enum UndoScope {
                                         .isPresent()));
     }
 
-    /** {@code released} is null if no listed task has that spec. */
+    /** {@code released} is null if the manager did not provide it. */
     private static boolean wasOnlyScaledOrRestarted(@Nullable ServiceSpec released, ServiceSpec current) {
         return released != null && Scaling.only(released.withForceUpdate(current.forceUpdate()), current);
     }

@@ -5,8 +5,6 @@ import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.compose.LocalProject;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
-import io.stackctl.cluster.Progress;
-import io.stackctl.cluster.Service;
 import io.stackctl.release.RunTemplates;
 import io.stackctl.report.ServiceState;
 import io.stackctl.spec.RunOnce;
@@ -100,22 +98,11 @@ final class RestartPlan {
         return !inactive.contains(service.shortName());
     }
 
-    /** A restart gives every task the newest spec, so it must not complete an update that a user holds back. */
     static void requireRestartable(CommandContext context, ServiceState state) throws CommandException {
         RunTemplate.requireRealService(context, state);
-        Service service = state.service();
-        String refusal = "cannot restart service " + state.name();
-        if (state.spec().schedule().isPresent()) {
-            throw CommandException.error(refusal + ": it runs on a cron schedule");
-        }
-        if (service.canary().isPresent()) {
-            String stack = state.stackName().orElse(state.name());
-            throw CommandException.error(refusal + " during its canary; first run `stackctl promote " + stack
-                    + "` or `stackctl abort " + stack + "`");
-        }
-        if (service.progress() instanceof Progress.Paused paused && paused.userRequested() && !service.stopped()) {
-            throw CommandException.error(
-                    refusal + " while its update is paused; first run `stackctl service resume " + state.name() + "`");
+        Optional<String> refusal = RestartRefusal.of(state);
+        if (refusal.isPresent()) {
+            throw CommandException.error(refusal.get());
         }
     }
 

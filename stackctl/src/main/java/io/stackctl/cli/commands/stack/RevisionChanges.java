@@ -65,6 +65,7 @@ public final class RevisionChanges {
             changes.put(
                     revision.number(),
                     before.map(old -> between(old, spec, style, showValues))
+                            .map(lines -> lines.isEmpty() ? List.of("nothing") : lines)
                             .orElse(List.of("oldest retained revision")));
             before = Optional.of(spec);
         }
@@ -77,10 +78,10 @@ public final class RevisionChanges {
         changes.compare("network", StackSpec::networks, NetworkSpec::name, (_, _) -> List.of());
         changes.compare("secret", StackSpec::secrets, SecretSpec::name, (_, _) -> List.of());
         changes.compare("config", StackSpec::configs, ConfigSpec::name, (_, _) -> List.of());
-        return changes.lines.isEmpty() ? List.of("nothing") : List.copyOf(changes.lines);
+        return List.copyOf(changes.lines);
     }
 
-    /** The lines that the history would show for a revision that made this change. */
+    /** The lines that the history would show for a revision that made this change; empty if there is no difference. */
     public static List<String> edits(StackSpec before, StackSpec after) {
         return between(before, after, Style.EDITS, true);
     }

@@ -3,10 +3,11 @@ import { useConnected } from './connection.js';
 import { Fragment, createContext, h, useContext, useEffect, useLayoutEffect, useRef, useState } from './dom.js';
 import { count } from './format.js';
 import { useCluster } from './model.js';
+import { withCode } from './parts/basics.js';
 import { Change } from './parts/changes.js';
+import { Notice } from './parts/notice.js';
 import { post, useQuery } from './server.js';
 
-const NOTICE_MILLIS = 8000;
 const MOST_REPLICAS = 999_999_999;
 /** In a query for changes, this revision number stands for what the stack runs now. */
 const RUNNING = 0;
@@ -36,7 +37,10 @@ export const scale = (service, stack) => ({
     service.stack && `The next deploy of ${service.stack} sets the count from its compose file again.`),
   replicas: service.wanted,
   request: request('scale', service.id, [stack, service]),
-  done: number => `Scaling ${service.name} to ${count(Number(number), 'replica')}.`,
+  // The manager reports a change even for the same count if the request clears the status of a rollback.
+  done: number => (number === service.wanted && !service.stopped
+    ? `The replica count of ${service.name} was not changed.`
+    : `Scaling ${service.name} to ${count(number, 'replica')}.`),
 });
 
 /** The services that restart together with this one, directly or indirectly. */
@@ -50,6 +54,8 @@ function dependents(service, stack) {
 
 export function restart(service, stack) {
   const others = dependents(service, stack);
+  const refusal = [service, ...others].find(other => other.restartRefusal)?.restartRefusal;
+  if (refusal) return { label: 'Restart', title: `${service.name} cannot be restarted`, refusal };
   return {
     label: 'Restart',
     title: `Restart ${service.name}?`,
@@ -87,10 +93,13 @@ export const abort = stack => ({
   done: () => `Rolling back ${stack.name} to revision ${stack.fallback}.`,
 });
 
-export const restore = (stack, revision) => ({
+/** `caution` says what went wrong with that revision. */
+export const restore = (stack, revision, caution) => ({
   label: 'Roll back',
   title: `Roll back ${stack.name} to revision ${revision}?`,
   text: 'Every service returns to that revision, including its replica count, secrets and configs. Data in volumes stays as it is.',
+  textKeepingSecrets: 'Every service returns to that revision, including its replica count and configs, but keeps its current secrets. Data in volumes stays as it is.',
+  caution,
   changes: { stack: stack.name, from: RUNNING, to: revision },
   request: request('restore', stack.name, withServices(stack), revision),
   done: () => `Rolling back ${stack.name} to revision ${revision}.`,
@@ -134,12 +143,6 @@ export function ActionButton({ action, primary, label }) {
 export function Actions({ children }) {
   const [action, setAction] = useState();
   const [notice, setNotice] = useState();
-  useEffect(() => {
-    // Warnings stay until they are dismissed.
-    if (notice?.details) return undefined;
-    const timer = setTimeout(setNotice, NOTICE_MILLIS);
-    return () => clearTimeout(timer);
-  }, [notice]);
   // A dialog belongs to the page on which it was opened.
   useEffect(() => {
     const close = () => setAction();
@@ -152,10 +155,19 @@ export function Actions({ children }) {
   };
   return h(ActionContext.Provider, { value: open },
     children,
-    action && h(Confirmation, { action, onDone: (text, details) => setNotice({ text, details }), onClose: () => setAction() }),
-    h('div.notices', { role: 'status' }, notice && h('p.notice', notice.text),
-      notice?.details ? h('div.notice.details', h('pre', notice.details),
-        h('button', { type: 'button', onClick: () => setNotice() }, 'Dismiss')) : null));
+    action && h(action.refusal ? Refusal : Confirmation, { action, onDone: setNotice, onClose: () => setAction() }),
+    h('div.notices', { role: 'status' }, notice && h(Notice, { notice, onDismiss: setNotice })));
+}
+
+/** Takes the place of the confirmation if the command is known to refuse the action. */
+function Refusal({ action, onClose }) {
+  const dialog = useRef();
+  useLayoutEffect(() => dialog.current.showModal(), []);
+  return h('dialog', { ref: dialog, 'aria-labelledby': 'dialog-title', onClose },
+    h('form',
+      h('h2', { id: 'dialog-title' }, action.title),
+      h('p.sentence', withCode(action.refusal)),
+      h('div.buttons', h('button', { type: 'button', onClick: () => dialog.current.close() }, 'Close'))));
 }
 
 function replicasError(text) {
@@ -164,11 +176,14 @@ function replicasError(text) {
 }
 
 /** The action does not wait for this list, so that a slow manager cannot delay a rollback. */
-function Changes({ of }) {
-  const { data, error } = useQuery('changes', of);
+function Changes({ query: { data, error } }) {
   if (!data) return h('p.faint', error ? `The changes are not available: ${error}` : 'Loading the changes…');
-  return h('pre.diff', { tabIndex: 0, 'aria-label': 'Changes' }, data.map(line => h(Change, { line })));
+  return h('pre.diff', { tabIndex: 0, 'aria-label': 'Changes' }, data.length ? data.map(line => h(Change, { line })) : 'nothing');
 }
+
+const isSecret = token => token.startsWith('secret:');
+
+const Consent = ({ label, ...input }) => h('label.consent', h('input', input), label);
 
 function Confirmation({ action, onDone, onClose }) {
   const connected = useConnected();
@@ -177,12 +192,16 @@ function Confirmation({ action, onDone, onClose }) {
   const [replicas, setReplicas] = useState(String(action.replicas));
   const [running, setRunning] = useState(false);
   const [error, setError] = useState('');
-  // The tokens of the hazards that the dialog has shown. Only the checkbox accepts them, so that a repeated Enter does not.
-  const [tokens, setTokens] = useState('');
+  // The tokens of the hazards that the dialog has shown. Only a choice accepts them, so that a repeated Enter does not.
+  const [tokens, setTokens] = useState([]);
+  // For replaced secrets, the choice is 'keep' or 'restore'. The checkbox covers all other hazards.
+  const [secrets, setSecrets] = useState('');
   const [accepted, setAccepted] = useState(false);
-  // A rollback that would bring back a replaced secret can keep the current one instead.
-  const [keepsSecrets, setKeepsSecrets] = useState(false);
-  const offersKeeping = tokens.startsWith('secret:');
+  const hasOtherHazards = !tokens.every(isSecret);
+  const keeping = secrets === 'keep' && { secrets };
+  const changes = useQuery(action.changes && 'changes', { ...action.changes, ...keeping });
+  const onlySecretsDiffer = keeping && changes.data?.length === 0;
+  const blocked = !connected || onlySecretsDiffer || (keeping && !changes.data && !changes.error);
   const invalid = scales ? replicasError(replicas.trim()) : '';
   useLayoutEffect(() => {
     dialog.current.showModal();
@@ -191,30 +210,35 @@ function Confirmation({ action, onDone, onClose }) {
 
   async function submit(event) {
     event.preventDefault();
-    if (invalid || running) return;
+    if (invalid || running || blocked) return;
     const parameters = scales ? { ...action.request, number: Number(replicas) } : action.request;
     setRunning(true);
     setError('');
-    const { failure, notices, changed, accept = '' } = await post({ ...parameters, ...(accepted && { accept: tokens }), ...(keepsSecrets && { secrets: 'keep' }) });
-    setKeepsSecrets(false);
-    setTokens(accept && accepted ? `${tokens},${accept}` : accept);
+    const sent = tokens.filter(token => (isSecret(token) ? secrets === 'restore' : accepted));
+    const { failure, warnings, details, changed, accept = [] } = await post({ ...parameters, ...(sent.length && { accept: sent.join(',') }), ...keeping });
+    // A further refusal names only the hazards that remain, and the next attempt must answer the earlier ones too.
+    setTokens(accept.length ? [...new Set([...sent, ...(keeping ? tokens.filter(isSecret) : []), ...accept])] : []);
+    if (!keeping || !accept.length) setSecrets('');
     setAccepted(false);
     setRunning(false);
     setError(failure);
     if (!failure) {
       dialog.current?.close();
-      onDone(changed ? action.done(parameters.number) : 'Nothing was changed.', notices);
+      onDone({ text: changed ? action.done(parameters.number) : 'Nothing was changed.', warnings, details });
     } else if (!dialog.current) {
       // The dialog was closed while the action ran, and the error must not be lost with it.
-      onDone(action.title, failure);
+      onDone({ text: action.title, warnings: failure });
     }
   }
 
   return h('dialog', { ref: dialog, 'aria-labelledby': 'dialog-title', onClose },
     h('form', { onSubmit: submit, noValidate: true },
       h('h2', { id: 'dialog-title' }, action.title),
-      action.text && h('p.faint', action.text),
-      action.changes && h(Changes, { of: action.changes }),
+      action.caution && h('p.caution', action.caution),
+      h('p.faint', keeping ? action.textKeepingSecrets ?? `${action.text} The current secrets are kept.` : action.text),
+      onlySecretsDiffer
+        ? h('p.caution', 'Only secrets differ, so there is nothing to roll back if you keep them.')
+        : action.changes && h(Changes, { query: changes }),
       scales && h(Fragment,
         h('label.field', 'Replicas', h('input', {
           value: replicas,
@@ -230,17 +254,11 @@ function Confirmation({ action, onDone, onClose }) {
         h('p.invalid', { id: 'replicas-error', 'aria-live': 'polite' }, invalid)),
       running && h('p.faint', 'Closing this dialog does not stop the action. Its result will appear as a notice.'),
       !connected && !running && h('p.invalid', 'Wait until the dashboard is connected again.'),
-      error && h('pre.error', { role: 'alert' }, error),
-      offersKeeping && h('label.consent',
-        h('input', { type: 'radio', name: 'secrets', checked: keepsSecrets, onChange: () => { setKeepsSecrets(true); setAccepted(false); } }),
-        'Keep the current secrets'),
-      offersKeeping && h('label.consent',
-        h('input', { type: 'radio', name: 'secrets', checked: accepted, onChange: () => { setKeepsSecrets(false); setAccepted(true); } }),
-        'Restore the earlier secrets'),
-      tokens && !offersKeeping && h('label.consent',
-        h('input', { type: 'checkbox', checked: accepted, onChange: event => setAccepted(event.target.checked) }),
-        'This is intended'),
+      error && (!keeping || hasOtherHazards) && h('pre.error', { role: 'alert' }, error),
+      tokens.some(isSecret) && [['keep', 'Keep the current secrets'], ['restore', 'Restore the earlier secrets']].map(([choice, label]) =>
+        h(Consent, { type: 'radio', name: 'secrets', label, checked: secrets === choice, onChange: () => setSecrets(choice) })),
+      hasOtherHazards && h(Consent, { type: 'checkbox', label: 'This is intended', checked: accepted, onChange: event => setAccepted(event.target.checked) }),
       h('div.buttons',
         h('button', { type: 'button', onClick: () => dialog.current.close() }, running || error ? 'Close' : 'Cancel'),
-        h('button.primary', { type: 'submit', disabled: !connected, 'aria-disabled': running || Boolean(invalid) }, running ? 'Working…' : action.label))));
+        h('button.primary', { type: 'submit', disabled: blocked, 'aria-disabled': running || Boolean(invalid) }, running ? 'Working…' : action.label))));
 }

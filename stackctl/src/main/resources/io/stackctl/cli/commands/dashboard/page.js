@@ -16,7 +16,7 @@ import { TaskView } from './views/task.js';
 
 function view([kind, name, tab, task]) {
   if (!kind) return h(Overview);
-  if (kind === 'nodes') return name ? h(NodeView, { key: name, id: name }) : h(NodesView);
+  if (kind === 'nodes') return name ? h(NodeView, { key: name, idOrName: name }) : h(NodesView);
   if (kind === 'stacks' && name) return h(StackView, { key: name, name, tab });
   if (kind === 'services' && tab === 'tasks' && task) return h(TaskView, { key: task, serviceName: name, id: task });
   if (kind === 'services' && name) return h(ServiceView, { key: name, name, tab });

@@ -27,7 +27,7 @@ async function get(url, signal) {
 }
 
 /**
- * Returns { data } or { error, missing }, or neither while loading.
+ * Returns { data } or { error, missing }, or neither while loading or without a `path`.
  * It fetches again after `every` milliseconds, and whenever `version` changes.
  */
 export function useQuery(path, parameters = {}, { every, version } = {}) {
@@ -35,7 +35,7 @@ export function useQuery(path, parameters = {}, { every, version } = {}) {
   const [result, setResult] = useState({});
   const visible = useVisible();
   useEffect(() => {
-    if (!visible) return undefined;
+    if (!visible || !path) return undefined;
     const abort = new AbortController();
     let timer;
     const load = async () => {
@@ -56,16 +56,19 @@ export function useQuery(path, parameters = {}, { every, version } = {}) {
 }
 
 /**
- * Runs an action. Returns `failure`, which is empty if the cluster accepted it, whether it `changed` anything, and the
- * command's `notices`, such as warnings.
+ * Runs an action. Returns `failure`, which is empty if the cluster accepted it, whether it `changed` anything, the
+ * command's `warnings`, and its `details` if it printed more than those.
  * If the action has hazards, `failure` describes them, and `accept` has their tokens.
  */
 export async function post(parameters) {
   try {
     const response = await fetch(`do?${new URLSearchParams(parameters)}`, { method: 'POST', headers: { 'X-Stackctl': 'page' } });
     const result = response.ok ? await response.json() : { code: 1, text: await response.text() };
-    if (result.code === 0) return { failure: '', changed: result.effect === 'changed', notices: result.notices.trim() };
-    if (result.accept) return { failure: `Nothing was changed, because this would do harm:\n${result.harm}`, accept: result.accept };
+    if (result.code === 0) {
+      const [warnings, notices] = [result.warnings.trim(), result.notices.trim()];
+      return { failure: '', changed: result.effect === 'changed', warnings, details: notices === warnings ? '' : notices };
+    }
+    if (result.accept) return { failure: `Nothing was changed, because this would do harm:\n${result.harm}`, accept: result.accept.split(',') };
     const failure = result.text.trim() || `The command exited with code ${result.code}.`;
     return { failure: result.effect === 'unknown' ? `${UNKNOWN_RESULT}\n${failure}` : failure };
   } catch {

@@ -64,7 +64,7 @@ final class Dashboard implements AutoCloseable {
                     .toList();
             if (!refusedHazards.isEmpty()) {
                 return new DashboardServer.CommandRunner.Result(
-                        8, "", "refused", refusedHazards, ConditionalChange.Effect.NONE);
+                        8, "", "refused", "", refusedHazards, ConditionalChange.Effect.NONE);
             }
             return runner.run(line, seen);
         });

@@ -7,6 +7,7 @@ import io.stackctl.cluster.BackupStatus;
 import io.stackctl.cluster.Grant;
 import io.stackctl.fixtures.Await;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -140,6 +141,35 @@ class DashboardPageTest {
     void anActionThatMeetsAnOutageReportsWhatIsKnown() throws Exception {
         try (var dashboard = new Dashboard(directory)) {
             browse(dashboard, "interrupted", request -> actAsSecondClient(dashboard, request));
+        }
+    }
+
+    @Test
+    void dialogsAndNoticesSayWhatHappens() throws Exception {
+        try (var dashboard = new Dashboard(directory)) {
+            browse(dashboard, "wording", request -> actAsSecondClient(dashboard, request));
+        }
+    }
+
+    @Test
+    void aRollbackCanKeepOrRestoreAReplacedSecret() throws Exception {
+        try (var dashboard = new Dashboard(directory)) {
+            browse(dashboard, "secrets", request -> {
+                List<String> words = List.of(request.split(" ", -1));
+                if (!words.getFirst().equals("release")) {
+                    actAsSecondClient(dashboard, request);
+                    return;
+                }
+                Files.writeString(directory.resolve("token"), words.get(2));
+                dashboard.deploy("demo", """
+                    services:
+                      web:
+                        image: %s
+                        secrets: [token]
+                        deploy: {update_config: {monitor: 1ms}, rollback_config: {monitor: 1ms}}
+                    secrets: {token: {file: token}}
+                    """.formatted(words.get(1)));
+            });
         }
     }
 

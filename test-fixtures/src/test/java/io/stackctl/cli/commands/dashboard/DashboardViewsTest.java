@@ -403,11 +403,13 @@ class DashboardViewsTest {
         }
     }
 
-    private void act(String what, String name) throws IOException {
+    private JsonNode act(String what, String name) throws IOException {
         var connection = open("do?what=" + what + "&name=" + name + dashboard.seen());
         connection.setRequestMethod("POST");
         connection.setRequestProperty("X-Stackctl", "page");
-        assertThat(connection.getInputStream()).asString(StandardCharsets.UTF_8).contains("\"code\":0");
+        JsonNode result = JsonMapper.shared().readTree(connection.getInputStream());
+        assertThat(result.path("code").asInt()).as("%s", result).isZero();
+        return result;
     }
 
     private HttpURLConnection open(String path) throws IOException {
@@ -415,5 +417,45 @@ class DashboardViewsTest {
                 (HttpURLConnection) dashboard.address().resolve(path).toURL().openConnection(Proxy.NO_PROXY);
         connection.setReadTimeout((int) Dashboard.LIMIT.toMillis());
         return connection;
+    }
+
+    @Test
+    void scalingDownIsNotOfferedAsAnUpdateToUndo() throws IOException {
+        for (int replicas : List.of(1, 0, 1)) {
+            assertThat(scaleWeb(replicas).path("undo").asString())
+                    .as("after scaling to %d", replicas)
+                    .isEmpty();
+        }
+    }
+
+    @Test
+    void scalingKeepsTheOfferToUndoAReleaseThatReplacedNoTask() throws IOException {
+        dashboard.deploy("demo", """
+            services:
+              web: {image: "app:1", ports: ["8080:80"], deploy: {replicas: 2, update_config: {monitor: 1ms}}}
+            """);
+        for (int replicas : List.of(3, 1, 0)) {
+            assertThat(scaleWeb(replicas).path("undo").asString())
+                    .as("after scaling to %d", replicas)
+                    .isEqualTo("revision");
+            assertThat(get("update?service=demo_web").path("changes").toString())
+                    .contains("8080");
+        }
+        dashboard.good("service", "update", "--label-add", "a=b", "demo_web");
+        awaitService("demo_web", web -> web.path("undo").asString().equals("service"));
+    }
+
+    private JsonNode scaleWeb(int replicas) throws IOException {
+        dashboard.good("scale", "demo_web=" + replicas);
+        return awaitService("demo_web", web -> web.path("replicas").asString().equals(replicas + "/" + replicas));
+    }
+
+    @Test
+    void scalingToTheCurrentCountHasNoEffect() throws IOException {
+        assertThat(act("scale&number=2", "demo_web").path("effect").asString()).isEqualTo("none");
+
+        dashboard.good("stop", "demo");
+        assertThat(act("scale&number=2", "demo_web").path("effect").asString()).isEqualTo("changed");
+        assertThat(act("scale&number=3", "demo_web").path("effect").asString()).isEqualTo("changed");
     }
 }

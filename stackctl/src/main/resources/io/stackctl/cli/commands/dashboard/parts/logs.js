@@ -71,7 +71,8 @@ function useChoices(tasks, lines, selected) {
 export function Logs({ source, tasks }) {
   const cluster = useCluster();
   const [task, setTask] = useState('');
-  const [search, setSearch] = useState('');
+  // The browser keeps the state of a history entry across a reload.
+  const [search, setSearch] = useState(history.state?.search ?? '');
   const [frozen, setFrozen] = useState();
   const [attempt, setAttempt] = useState(0);
   const live = useLog(String(new URLSearchParams(task ? { of: task } : source)), attempt);
@@ -87,6 +88,10 @@ export function Logs({ source, tasks }) {
   }, [log, search]);
   const onScroll = ({ target }) => {
     following.current = target.scrollHeight - target.scrollTop - target.clientHeight < 40;
+  };
+  const onSearch = ({ target }) => {
+    setSearch(target.value);
+    history.replaceState({ search: target.value }, '');
   };
   const choose = event => {
     setTask(event.target.value);
@@ -108,7 +113,7 @@ export function Logs({ source, tasks }) {
   const progress = frozen ? `Paused, ${count(live.received - frozen.received, 'new line')}` : connected ? activity : 'Not live';
   return h('section.card.logs', { 'aria-label': 'Logs' },
     h('header',
-      h('input', { type: 'search', 'aria-label': 'Search the log', placeholder: 'Search the log', value: search, onInput: event => setSearch(event.target.value) }),
+      h('input', { type: 'search', 'aria-label': 'Search the log', placeholder: 'Search the log', value: search, onInput: onSearch }),
       tasks && h('select', { 'aria-label': 'Task', value: task, onChange: choose },
         h('option', { value: '' }, 'All tasks'),
         choices.map(([id, name]) => h('option', { key: id, value: id }, name))),

@@ -8,7 +8,14 @@ import { Change } from './changes.js';
 
 const LEVELS = { settled: 'ok', rolling: 'busy', canary: 'held', paused: 'warning', failed: 'failed' };
 
-function Revision({ stack, revision, current, outcome: { cause, endedBy } }) {
+/** Why a return to the revision may be a mistake. */
+function caution(number, state, { cause, endedBy }) {
+  if (state !== 'settled') return `Revision ${number} did not converge${cause ? `: ${cause}` : '.'}`;
+  if (cause) return `Revision ${number} failed: ${cause}`;
+  return endedBy && `Revision ${number} was rolled back by ${endedBy}.`;
+}
+
+function Revision({ stack, revision, current, outcome, outcome: { cause, endedBy } }) {
   const [, state, remark] = revision.Result.match(/^(\w*)[ ,]*(.*)$/s);
   return h('li.revision',
     h('header',
@@ -19,7 +26,7 @@ function Revision({ stack, revision, current, outcome: { cause, endedBy } }) {
           current && h('span.tag', 'current'),
           revision.Message && h('span', revision.Message)),
         h('p.faint', join(revision.Who, revision.Git, remark, endedBy && `rolled back by ${endedBy}`, ' '), h(Time, { at: Date.parse(revision.At) }))),
-      !current && h(ActionButton, { action: restore(stack, revision.Revision), label: `Roll back to ${revision.Revision}` })),
+      !current && h(ActionButton, { action: restore(stack, revision.Revision, caution(revision.Revision, state, outcome)), label: `Roll back to ${revision.Revision}` })),
     cause && h('p.reason', cause),
     h('pre.diff', revision.Changes.map(line => h(Change, { line }))));
 }

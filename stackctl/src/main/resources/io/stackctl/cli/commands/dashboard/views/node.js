@@ -22,8 +22,15 @@ export function NodesView() {
     nodes.length ? h(NodeCards, { nodes, usage }) : h(Empty, 'You do not have access to any node.'));
 }
 
-export function NodeView({ id }) {
-  const node = useCluster().node(id);
+/** A replaced node can share its name with its successor, which is the one that is ready. */
+function findNode(cluster, idOrName) {
+  const named = cluster.nodes.filter(node => node.name === idOrName);
+  return cluster.node(idOrName) ?? named.find(node => node.state === 'ready') ?? named[0];
+}
+
+export function NodeView({ idOrName }) {
+  const node = findNode(useCluster(), idOrName);
+  const id = node?.id ?? idOrName;
   const usage = useUsage(`node/${id}`);
   if (!node) return h(Missing, { title: 'This node is not in the cluster' }, 'It was removed, or you do not have access to it.');
   const { tasks, health } = node;
