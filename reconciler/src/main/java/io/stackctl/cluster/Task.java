@@ -154,6 +154,11 @@ public record Task(
                 && now.isBefore(notBefore);
     }
 
+    /** Whether the task gets traffic on its own merit, and not only because its service has no healthy task. */
+    public boolean isHealthyInRotation() {
+        return serving instanceof Serving.InRotation && !status.unhealthy();
+    }
+
     /** Whether {@link #waitReason} is of the given type. */
     public boolean waitsFor(Class<? extends WaitReason> type) {
         return waitReason().filter(type::isInstance).isPresent();

@@ -17,6 +17,7 @@ public enum ProblemKind {
     JOB_OVERDUE(Category.WORKLOAD),
     SERVICE_DOWN(Category.WORKLOAD),
     SERVICE_DEGRADED(Category.WORKLOAD),
+    UNHEALTHY(Category.WORKLOAD, 15),
     VOLUME_WAIT(Category.WORKLOAD),
     DATA_LEFT_BEHIND(Category.WORKLOAD, 15),
     VOLUME_CONFLICT(Category.VOLUME),

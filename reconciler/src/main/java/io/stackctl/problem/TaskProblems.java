@@ -19,6 +19,7 @@ import io.stackctl.rollout.Thresholds;
 import io.stackctl.schedule.SlotTasks;
 import io.stackctl.spec.RunOnce;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.project.ProjectLifecycle;
 import io.stackctl.volume.VolumeReasons;
 import java.time.Duration;
 import java.time.Instant;
@@ -27,7 +28,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Finds the crash loop or the failed scheduled run of one service. */
+/** Finds the crash loop, the unhealthy task or the failed scheduled run of one service. */
 record TaskProblems(ClusterState state, Instant now, Service service, List<Task> tasks) {
 
     static void find(ClusterState state, Instant now, Service service, Problems found) {
@@ -40,6 +41,7 @@ record TaskProblems(ClusterState state, Instant now, Service service, List<Task>
             problems.reportFailedRun(found);
         } else {
             problems.reportCrashLoop(found);
+            problems.reportUnhealthyTask(found);
         }
         ReplicaProblems.find(state, now, service, found);
     }
@@ -97,6 +99,30 @@ record TaskProblems(ClusterState state, Instant now, Service service, List<Task>
             }
             if (isStillRecovering(task) || hasFailedPermanently(task)) {
                 keepOpen(found, ProblemKind.CRASH_LOOP);
+            }
+        }
+    }
+
+    /** The engine has already waited for several failed checks. A task that has never been healthy may still be starting. */
+    private void reportUnhealthyTask(Problems found) {
+        if (!ProjectLifecycle.applies(state.spec(service))) {
+            return;
+        }
+        for (Task task : tasks) {
+            if (!fillsSlot(task) || task.awaitsNextRun(now)) {
+                continue;
+            }
+            boolean running = task.phase() == Phase.RUNNING;
+            if (running && task.status().unhealthy()) {
+                add(
+                        found,
+                        ProblemKind.UNHEALTHY,
+                        "task " + slotName(state, task) + " fails its health check",
+                        inspection(service));
+                return;
+            }
+            if (!running || now.isBefore(task.status().at().plus(ProblemLimits.RECOVERY_PERIOD))) {
+                keepOpen(found, ProblemKind.UNHEALTHY);
             }
         }
     }

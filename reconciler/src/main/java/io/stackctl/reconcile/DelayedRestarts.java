@@ -29,7 +29,8 @@ final class DelayedRestarts {
         // The exit usually precedes the task's creation, but the clock may have been set back in between.
         List<Instant> origins =
                 List.of(task.createdAt(), exit.map(ended -> ended.status().at()).orElse(task.createdAt()));
-        Duration delay = spec.restart().delay();
+        Duration delay = exit.map(ended -> Retry.baseDelay(spec, slotTasks, ended))
+                .orElse(spec.restart().delay());
         // Any time in this range is valid, because a rollout may skip the backoff.
         Instant earliest = Collections.min(origins).plus(delay);
         Instant latest =

@@ -5,7 +5,6 @@ import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
-import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.RolloutCause;
@@ -52,7 +51,7 @@ final class DependencyConditions {
         }
         return switch (dependency.condition()) {
             case STARTED -> anyTask(tasksBySlot, DependencyConditions::hasStarted);
-            case HEALTHY -> anyTask(tasksBySlot, task -> isInLoadBalancers(task) || hasSucceeded(task));
+            case HEALTHY -> anyTask(tasksBySlot, task -> isHealthy(task) || hasSucceeded(task));
             case COMPLETED ->
                 tasksBySlot.size() >= RolloutOutcome.expectedSlots(draft, service)
                         && tasksBySlot.stream()
@@ -120,7 +119,7 @@ final class DependencyConditions {
                 || Release.failure(service).isPresent()) {
             return Stream.empty();
         }
-        return draft.state().tasks().of(service.id()).values().filter(DependencyConditions::isInLoadBalancers);
+        return draft.state().tasks().of(service.id()).values().filter(DependencyConditions::isHealthy);
     }
 
     private static boolean isBoundToUnavailableNode(TickDraft draft, SlotTasks slotTasks) {
@@ -165,7 +164,7 @@ final class DependencyConditions {
         }
         return switch (condition) {
             case STARTED -> hasStarted(task) || task.phase() == Phase.FAILED || task.awaitsNextRun(now);
-            case HEALTHY -> isInLoadBalancers(task);
+            case HEALTHY -> isHealthy(task);
             case COMPLETED -> false;
         };
     }
@@ -198,8 +197,8 @@ final class DependencyConditions {
         return task.phase() == Phase.STARTING || task.status().runningSince().isPresent() || hasSucceeded(task);
     }
 
-    private static boolean isInLoadBalancers(Task task) {
-        return task.alive() && task.serving() instanceof Serving.InRotation;
+    private static boolean isHealthy(Task task) {
+        return task.alive() && task.isHealthyInRotation();
     }
 
     /** A task that is being removed does not count: it ended because it was stopped. */

@@ -43,7 +43,8 @@ final class Handover {
         }
         if (next.after().isEmpty()) {
             return next.awaitsNextRun(draft.now())
-                    || (next.serving() instanceof Serving.InRotation(var since)
+                    || (!next.status().unhealthy()
+                            && next.serving() instanceof Serving.InRotation(var since)
                             && since.compareTo(draft.appliedEverywhere(service)) <= 0);
         }
         if (draft.now().isBefore(next.notBefore())) {

@@ -34,12 +34,9 @@ final class Replacement {
         return false;
     }
 
-    /** A task on a lost node can still be in the load balancers, but does not count. */
+    /** A task that is unhealthy or on a lost node can still be in the load balancers, but does not count. */
     static boolean isServing(TickDraft draft, Task task) {
-        return task.occupiesSlot()
-                && task.serving() instanceof Serving.InRotation
-                && task.alive()
-                && !draft.isLost(task.node());
+        return task.occupiesSlot() && task.isHealthyInRotation() && task.alive() && !draft.isLost(task.node());
     }
 
     static boolean isOnDrainedNode(TickDraft draft, SlotTasks slotTasks) {

@@ -7,6 +7,7 @@ import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.Task;
 import io.stackctl.release.Release;
 import io.stackctl.rollout.SlotHealth;
+import io.stackctl.rollout.WorkerExits;
 import io.stackctl.schedule.SlotTasks;
 import io.stackctl.spec.Restart;
 import io.stackctl.spec.Rollout;
@@ -113,11 +114,13 @@ final class RolloutMonitor {
 
     /**
      * Whether the task ended on its own before it served, within the monitor period, or before it had recovered from an
-     * earlier crash. A successful exit also counts, unless the restart policy lets tasks complete or runs them periodically.
+     * earlier crash. A successful exit also counts, unless the restart policy lets tasks complete or runs them periodically,
+     * or a project's worker has made it on purpose.
      */
     static boolean endedEarly(
             TickDraft draft, Service service, Progress.Rolling rolling, SlotTasks slotTasks, Task task) {
-        if (!countsAsFailure(draft.spec(service), task) || !isJudgedByRollout(draft, service, rolling, task)) {
+        if (!countsAsFailure(draft.spec(service), slotTasks, task)
+                || !isJudgedByRollout(draft, service, rolling, task)) {
             return false;
         }
         if (task.phase().failure()
@@ -138,11 +141,12 @@ final class RolloutMonitor {
                 || (SlotHealth.restarts(task) > 0 && onlyRetries(draft, service, rolling));
     }
 
-    private static boolean countsAsFailure(ServiceSpec spec, Task task) {
+    private static boolean countsAsFailure(ServiceSpec spec, SlotTasks slotTasks, Task task) {
         return task.phase().failure()
                 || (task.phase() == Phase.COMPLETE
                         && !spec.mode().job()
                         && spec.restart().condition() == Restart.Condition.ANY
-                        && !spec.restart().periodic());
+                        && !spec.restart().periodic()
+                        && !WorkerExits.isIntended(spec, slotTasks, task));
     }
 }

@@ -21,18 +21,20 @@ final class Router implements Stage {
     @Override
     public void run(TickDraft draft) {
         for (var service : draft.services()) {
+            var unhealthy = new UnhealthyTasks(draft, service);
             for (var slotTasks : draft.slotIndex(service).tasksBySlot()) {
                 for (var task : slotTasks.tasks()) {
-                    route(draft, service, slotTasks, task);
+                    route(draft, service, slotTasks, task, unhealthy);
                 }
             }
         }
     }
 
-    private static void route(TickDraft draft, Service service, SlotTasks slotTasks, Task task) {
+    private static void route(
+            TickDraft draft, Service service, SlotTasks slotTasks, Task task, UnhealthyTasks unhealthy) {
         switch (task.serving()) {
-            case Serving.Pending pending -> addWhenReady(draft, service, slotTasks, task, pending);
-            case Serving.InRotation _ -> removeIfUnableToServe(draft, service, task);
+            case Serving.Pending pending -> addWhenReady(draft, service, slotTasks, task, pending, unhealthy);
+            case Serving.InRotation _ -> removeIfUnableToServe(draft, service, task, unhealthy);
             case Serving.Leaving(var since, var deadline, var end) -> {
                 if (unreachable(draft, task)) {
                     draft.put(TaskShutdown.markOutOfService(task, end));
@@ -55,9 +57,14 @@ final class Router implements Stage {
     }
 
     private static void addWhenReady(
-            TickDraft draft, Service service, SlotTasks slotTasks, Task task, Serving.Pending pending) {
+            TickDraft draft,
+            Service service,
+            SlotTasks slotTasks,
+            Task task,
+            Serving.Pending pending,
+            UnhealthyTasks unhealthy) {
         boolean requested = task.desired() == Desired.RUNNING || task.desired() == Desired.COMPLETE;
-        if (!requested || task.phase() != Phase.RUNNING || cannotServe(task) || draft.isLost(task.node())) {
+        if (!requested || task.phase() != Phase.RUNNING || cannotServe(task, unhealthy) || draft.isLost(task.node())) {
             if (pending.entering()) {
                 draft.put(task.serving(Serving.PENDING));
             }
@@ -96,21 +103,21 @@ final class Router implements Stage {
     }
 
     /**
-     * Removes a serving task from the load balancers if its process has exited, it is unhealthy, or its node is lost. A
-     * task on a lost node stays if no other task serves, because there is then no harm in trying it.
+     * Removes a serving task from the load balancers if its process has exited, it is unhealthy, or its node is lost. In the
+     * last two cases it stays if no other task can take its traffic, because there is then no harm in trying it.
      */
-    private static void removeIfUnableToServe(TickDraft draft, Service service, Task task) {
+    private static void removeIfUnableToServe(TickDraft draft, Service service, Task task, UnhealthyTasks unhealthy) {
         if (!task.alive()) {
             draft.put(task.serving(Serving.OUT));
-        } else if (cannotServe(task)) {
+        } else if (cannotServe(task, unhealthy)) {
             draft.put(task.serving(Serving.PENDING));
         } else if (!draft.allNodesKeepTasks() && draft.isLost(task.node()) && othersServe(draft, service)) {
             draft.put(task.serving(Serving.PENDING));
         }
     }
 
-    private static boolean cannotServe(Task task) {
-        return task.status().processExited() || task.status().unhealthy();
+    private static boolean cannotServe(Task task, UnhealthyTasks unhealthy) {
+        return task.status().processExited() || (task.status().unhealthy() && !unhealthy.receiveTraffic());
     }
 
     private static boolean othersServe(TickDraft draft, Service service) {

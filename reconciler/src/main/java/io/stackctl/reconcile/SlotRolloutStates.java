@@ -13,6 +13,7 @@ import io.stackctl.rollout.ReplacementBudget;
 import io.stackctl.rollout.SlotAvailability;
 import io.stackctl.rollout.SlotHealth;
 import io.stackctl.rollout.SlotUpdates;
+import io.stackctl.rollout.WorkerExits;
 import io.stackctl.schedule.SlotTasks;
 import io.stackctl.spec.Restart;
 import io.stackctl.spec.Rollout;
@@ -152,7 +153,9 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
         Rollout policy = RolloutMonitor.policy(draft, service, rolling);
         boolean betweenRuns = task.awaitsNextRun(draft.now())
                 || SlotHealth.followsCompletedRun(draft.spec(service), slotTasks, task, policy.monitor());
-        if (!hasOutdatedTask && betweenRuns) {
+        if (!hasOutdatedTask
+                && betweenRuns
+                && !(created && WorkerExits.isSecondTrial(draft.spec(service), slotTasks, task, policy.monitor()))) {
             // The update delay counts from the end of the first run, because it may be longer than any run.
             List<Instant> ends = task.attempts().recent();
             boolean delayElapsed = !created
@@ -247,9 +250,10 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
                 () -> slotTasks.finalAttempt().filter(task -> !OutdatedTasks.isOutdated(draft, service, task)));
     }
 
-    /** Whether every node sends traffic to the task. */
+    /** Whether the task is healthy, and every node sends traffic to it. */
     static boolean serves(TickDraft draft, Service service, Task task) {
         return task.alive()
+                && !task.status().unhealthy()
                 && task.serving() instanceof Serving.InRotation(var since)
                 && since.compareTo(draft.appliedEverywhere(service)) <= 0;
     }
@@ -268,7 +272,7 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
                 && !task.notBefore().isBefore(task.createdAt().plus(progressDeadline));
         Instant limit = ProgressDeadline.of(
                 draft.spec(service), rolling, task, ProjectRollout.deadline(draft, service, rolling));
-        return !(task.serving() instanceof Serving.InRotation)
+        return !task.isHealthyInRotation()
                 && (nextTooLate || hasPassed(draft, service, limit))
                 && !new StartWaits(draft, service).suspendsDeadline(slotTasks, task);
     }

@@ -2,7 +2,6 @@ package io.stackctl.report;
 
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Progress;
-import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
@@ -131,7 +130,7 @@ final class BlamedTasks {
         return service.tasks().stream()
                 .filter(task -> task.slot().equals(failed.slot())
                         && task.creationOrder().compareTo(failed.creationOrder()) > 0)
-                .anyMatch(task -> task.serving() instanceof Serving.InRotation
+                .anyMatch(task -> task.isHealthyInRotation()
                         || task.phase() == Phase.COMPLETE
                         || !(task.spec().equals(failed.spec()) || hasCurrentSpec(task, service)));
     }

@@ -48,7 +48,7 @@ public final class FailureCauses {
     private final Map<String, List<ServiceState>> servicesByName = new TreeMap<>();
 
     public FailureCauses(ReleaseFacts facts) {
-        this(facts, Verdict.of(facts.status(), facts.expected()));
+        this(facts, Verdict.of(facts.status(), facts.expected(), facts.history()));
     }
 
     FailureCauses(ReleaseFacts facts, Verdict outcome) {

@@ -68,7 +68,7 @@ public record ReleaseReport(
     }
 
     private static ReleaseReport of(ReleaseFacts facts, boolean timedOut) {
-        Verdict outcome = Verdict.of(facts.status(), facts.expected());
+        Verdict outcome = Verdict.of(facts.status(), facts.expected(), facts.history());
         var causes = new FailureCauses(facts, outcome);
         List<FailureCause> found = causes.ofRelease();
         Optional<FailureCause> cause =

@@ -218,7 +218,7 @@ public record RolloutWaits(StackStatus status, Optional<StackRevision> revision)
         Optional<SlotTasks> starting = updated.stream()
                 .filter(slotTasks -> isOnLostNode(slotTasks)
                         ? !skipsLostNodes
-                        : !(slotTasks.newest().serving() instanceof Serving.InRotation))
+                        : !slotTasks.newest().isHealthyInRotation())
                 .findFirst();
         if (starting.isPresent()) {
             return Optional.of(startWait(service, rolling, starting.get()));
@@ -236,7 +236,7 @@ public record RolloutWaits(StackStatus status, Optional<StackRevision> revision)
         var replaced = new ReplacedTasks(service.spec(), rolling);
         ServiceSpec outgoing = service.previousSpec().orElse(service.spec());
         return SlotTasks.all(service.tasks()).stream()
-                .filter(slotTasks -> ServiceVerdict.currentTask(slotTasks).serving() instanceof Serving.InRotation)
+                .filter(slotTasks -> ServiceVerdict.currentTask(slotTasks).isHealthyInRotation())
                 .flatMap(slotTasks -> ReplacedTasks.stoppingIn(slotTasks).stream()
                         .filter(old ->
                                 TaskDescriptions.downNode(old, status.nodes()).isEmpty()

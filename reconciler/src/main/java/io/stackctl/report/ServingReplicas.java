@@ -1,7 +1,6 @@
 package io.stackctl.report;
 
 import io.stackctl.cluster.NodeId;
-import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Task;
 import io.stackctl.rollout.Migrations;
 import io.stackctl.rollout.ServiceVerdict;
@@ -66,7 +65,7 @@ public record ServingReplicas(String service, String shortName, long desired, Li
 
     private static boolean serves(Task task, Set<NodeId> downNodes) {
         return task.alive()
-                && task.serving() instanceof Serving.InRotation
+                && task.isHealthyInRotation()
                 && !task.status().processExited()
                 && task.node().filter(downNodes::contains).isEmpty();
     }

@@ -51,6 +51,14 @@ public record StackStatus(
                 revision, name, phase, stackRevision, services, nodes, at.plus(elapsed), rollbackReason, rollback);
     }
 
+    /** The same status, except for the services with these full names. */
+    StackStatus without(List<String> names) {
+        List<ServiceState> others = services.stream()
+                .filter(service -> !names.contains(service.name()))
+                .toList();
+        return new StackStatus(revision, name, phase, stackRevision, others, nodes, at, rollbackReason, rollback);
+    }
+
     boolean hasServiceRollingBack() {
         return services.stream()
                 .anyMatch(service -> service.service().progress().isRollingBack());

@@ -4,7 +4,7 @@ import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Phase;
-import io.stackctl.cluster.Serving;
+import io.stackctl.cluster.Status;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.TaskError;
 import io.stackctl.cluster.reason.WaitReason;
@@ -61,7 +61,10 @@ public final class TaskDescriptions {
     /** Returns the task's last reported state in a few words. */
     public static String state(Task task, ServiceState service) {
         if (task.alive() && task.phase() == Phase.RUNNING) {
-            return task.serving() instanceof Serving.InRotation ? servingLabel(service) : "running, not serving yet";
+            if (task.status().unhealthy()) {
+                return Status.UNHEALTHY;
+            }
+            return task.isHealthyInRotation() ? servingLabel(service) : "running, not serving yet";
         }
         return task.phase() == Phase.NEW ? "pending" : task.phase().name().toLowerCase(Locale.ROOT);
     }

@@ -1,7 +1,7 @@
 package io.stackctl.report;
 
 import io.stackctl.cluster.Progress;
-import io.stackctl.cluster.Serving;
+import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.plan.PlanStep;
 import io.stackctl.release.Release;
@@ -37,6 +37,19 @@ public sealed interface Verdict {
 
     /** The stack was removed during the wait. */
     record Removed() implements Verdict {}
+
+    /** As {@link #of(StackStatus, Expectation)}, but a {@link RecoveredService} does not count as broken. */
+    static Verdict of(StackStatus status, Expectation expected, Optional<Stack> history) {
+        Verdict verdict = of(status, expected);
+        if (!(verdict instanceof Degraded)) {
+            return verdict;
+        }
+        return of(
+                status.without(RecoveredService.of(status, expected, history).stream()
+                        .map(RecoveredService::name)
+                        .toList()),
+                expected);
+    }
 
     /** Derives the outcome as a pure function of the manager's status. */
     static Verdict of(StackStatus status, Expectation expected) {
@@ -127,7 +140,7 @@ public sealed interface Verdict {
     private static boolean hasRelapsed(StackStatus status, ServiceState service) {
         return SlotHealth.isKeptRunning(service.spec())
                 && SlotTasks.all(service.tasks()).stream()
-                        .anyMatch(slotTasks -> slotTasks.newest().serving() instanceof Serving.InRotation
+                        .anyMatch(slotTasks -> slotTasks.newest().isHealthyInRotation()
                                 && slotTasks.newest().attempts().total() >= Thresholds.CRASH_LOOP
                                 && SlotHealth.isOnProbation(
                                         service.spec(), slotTasks, slotTasks.newest(), status.at()));

@@ -36,7 +36,16 @@ public record Retry(Instant notBefore, Attempts attempts) {
                 consecutive,
                 before.early(),
                 recentRestarts(before.recent(), endedAt, policy.window()));
-        return Optional.of(new Retry(endedAt.plus(delay(policy.delay(), consecutive)), attempts));
+        return Optional.of(new Retry(endedAt.plus(delay(baseDelay(spec, slotTasks, ended), consecutive)), attempts));
+    }
+
+    /** The policy's delay. A worker's exits cause no backoff, so one that exits at once gets a minimum instead. */
+    public static Duration baseDelay(ServiceSpec spec, SlotTasks slotTasks, Task ended) {
+        boolean spins = SlotHealth.lifetime(ended).compareTo(Thresholds.MIN_RUN) <= 0
+                && WorkerExits.isIntended(spec, slotTasks, ended);
+        return spins
+                ? longer(spec.restart().delay(), Thresholds.MIN_RUN)
+                : spec.restart().delay();
     }
 
     /** Returns the policy's delay for the first few consecutive restarts, then doubles it for each further restart. */

@@ -3,7 +3,6 @@ package io.stackctl.rollout;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
-import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.Task;
 import io.stackctl.release.Release;
@@ -40,9 +39,8 @@ public final class ScaleUps {
                 .toList();
         boolean beganWithScaling =
                 earlier.stream().noneMatch(task -> task.version().equals(service.version()));
-        long serving = earlier.stream()
-                .filter(task -> task.serving() instanceof Serving.InRotation)
-                .count();
+        long serving =
+                earlier.stream().filter(task -> task.isHealthyInRotation()).count();
         return beganWithScaling && serving >= from;
     }
 

@@ -4,7 +4,6 @@ import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Service;
-import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.WaitReason;
@@ -75,7 +74,7 @@ public sealed interface ServiceVerdict {
         if (!fillsSlot(task)) {
             return afterExit(spec, task);
         }
-        if (task.serving() instanceof Serving.InRotation && SlotHealth.isLongRunning(spec)) {
+        if (task.isHealthyInRotation() && SlotHealth.isLongRunning(spec)) {
             return new Up();
         }
         if (task.awaitsNextRun(now)) {

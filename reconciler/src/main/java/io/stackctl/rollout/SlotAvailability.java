@@ -2,7 +2,6 @@ package io.stackctl.rollout;
 
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Phase;
-import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.WaitReason;
 import io.stackctl.schedule.SlotTasks;
@@ -61,7 +60,8 @@ public record SlotAvailability(SlotTasks slotTasks, State state, Role role, Task
     /** Judges the slot by its newest task that can run. */
     static SlotAvailability of(ServiceSpec spec, SlotTasks slotTasks, Predicate<NodeId> lost, Instant now) {
         Task newest = slotTasks.newest();
-        if (SlotHealth.crashed(spec, newest) && newest.node().filter(lost).isEmpty()) {
+        if (SlotHealth.crashed(spec, slotTasks, newest)
+                && newest.node().filter(lost).isEmpty()) {
             if (!slotTasks.isOccupied()) {
                 return ofTask(spec, slotTasks, newest, now);
             }
@@ -82,9 +82,12 @@ public record SlotAvailability(SlotTasks slotTasks, State state, Role role, Task
     public static SlotAvailability ofTask(ServiceSpec spec, SlotTasks slotTasks, Task task, Instant now) {
         if (!task.alive() || !task.occupiesSlot()) {
             return new SlotAvailability(
-                    slotTasks, SlotHealth.crashed(spec, task) ? State.FAILING : State.ABSENT, task, Optional.empty());
+                    slotTasks,
+                    SlotHealth.crashed(spec, slotTasks, task) ? State.FAILING : State.ABSENT,
+                    task,
+                    Optional.empty());
         }
-        return task.serving() instanceof Serving.InRotation
+        return task.isHealthyInRotation()
                 ? ofServing(spec, slotTasks, task, now)
                 : ofStarting(spec, slotTasks, task, now);
     }

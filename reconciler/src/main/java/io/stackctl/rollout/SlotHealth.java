@@ -45,7 +45,7 @@ public final class SlotHealth {
      * Whether the way the task ended casts doubt on its spec. A failure after a long uptime does not, nor does a worker
      * that exits successfully in order to be restarted.
      */
-    public static boolean crashed(ServiceSpec spec, Task task) {
+    public static boolean crashed(ServiceSpec spec, SlotTasks slotTasks, Task task) {
         if (task.phase().failure()) {
             return !IgnoredFailures.isMarked(task) && lifetime(task).compareTo(Limits.RESTARTS_FORGIVEN_AFTER) < 0;
         }
@@ -54,12 +54,13 @@ public final class SlotHealth {
                 && !spec.restart().periodic()
                 && lifetime(task)
                                 .compareTo(Collections.max(List.of(spec.update().monitor(), Thresholds.MIN_RUN)))
-                        <= 0;
+                        <= 0
+                && !WorkerExits.isIntended(spec, slotTasks, task);
     }
 
     /** The slot's failures in a row, including the end of this task. Those that the task had outlived are forgotten. */
     static int failuresAfter(ServiceSpec spec, SlotTasks slotTasks, Task ended) {
-        if (ended.phase() == Phase.COMPLETE && !crashed(spec, ended)) {
+        if (ended.phase() == Phase.COMPLETE && !crashed(spec, slotTasks, ended)) {
             return 0;
         }
         return hasOutlivedFailures(spec, slotTasks, ended)
@@ -75,7 +76,8 @@ public final class SlotHealth {
                         .filter(_ -> isKeptRunning(spec) && lifetime.compareTo(Thresholds.MIN_RUN) > 0)
                         // A newer version that failed beside this task says nothing about its recovery.
                         .filter(previous -> previous.version().compareTo(ended.version()) <= 0)
-                        .map(previous -> crashed(spec, previous) ? timeToCrash(slotTasks, previous) : Duration.ZERO)
+                        .map(previous ->
+                                crashed(spec, slotTasks, previous) ? timeToCrash(slotTasks, previous) : Duration.ZERO)
                         .filter(lasted -> lifetime.compareTo(lasted.multipliedBy(2)
                                         .plus(spec.update().monitor()))
                                 > 0)
@@ -92,14 +94,15 @@ public final class SlotHealth {
         return recovered ? new Attempts(attempts.total(), 0, attempts.early(), attempts.recent()) : attempts;
     }
 
-    /** Whether the task restarts a worker of its spec that ran past the monitor period and exited successfully. */
+    /** Whether the task restarts a worker of its spec that exited successfully, after the monitor period or on purpose. */
     public static boolean followsCompletedRun(ServiceSpec spec, SlotTasks slotTasks, Task task, Duration monitor) {
         return task.attempts().total() > 0
                 && restarts(task) == 0
                 && isKeptRunning(spec)
                 && previousExit(slotTasks, task)
-                        .filter(exit ->
-                                exit.phase() == Phase.COMPLETE && lifetime(exit).compareTo(monitor) > 0)
+                        .filter(exit -> (exit.phase() == Phase.COMPLETE
+                                        && lifetime(exit).compareTo(monitor) > 0)
+                                || WorkerExits.isIntended(spec, slotTasks, exit))
                         .isPresent();
     }
 
@@ -138,7 +141,7 @@ public final class SlotHealth {
             return Optional.empty();
         }
         Optional<Task> previous = previousExit(slotTasks, task);
-        if (previous.isPresent() && !crashed(spec, previous.get())) {
+        if (previous.isPresent() && !crashed(spec, slotTasks, previous.get())) {
             return Optional.empty();
         }
         Duration doubled = previous.map(crash -> timeToCrash(slotTasks, crash).multipliedBy(2))
@@ -190,7 +193,7 @@ public final class SlotHealth {
             return Optional.empty();
         }
         Task crash;
-        if (crashed(spec, task)) {
+        if (crashed(spec, slotTasks, task)) {
             crash = task;
         } else if (isOnProbation(spec, slotTasks, task, at)) {
             crash = previousExit(slotTasks, task).orElse(task);

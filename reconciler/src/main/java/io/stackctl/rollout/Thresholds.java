@@ -19,7 +19,7 @@ public final class Thresholds {
     /** Caps the probation after a single crash, and the monitor period of a command that starts tasks outside a rollout. */
     static final Duration MAX_WATCH = Duration.ofMinutes(1);
 
-    /** A successful exit within this time is a failure, however short the monitor period. */
+    /** A successful exit within this time is a failure, however short the monitor period, unless a project's worker makes it. */
     static final Duration MIN_RUN = Duration.ofSeconds(1);
 
     /** A service that fails later than this after its start is not taken for a migration that refuses a newer schema. */

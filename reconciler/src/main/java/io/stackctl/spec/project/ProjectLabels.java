@@ -25,6 +25,9 @@ public final class ProjectLabels {
     public static final String RESTART_OMITTED = "omitted";
     public static final String RESTART_STATED = "stated";
 
+    /** Present if the file has a {@code deploy.restart_policy} whose values {@code restart} could have given too. */
+    public static final String RESTART_POLICY = OF_FILE + "restart-policy";
+
     public static final String CONTAINER_NAME = OF_FILE + "container-name";
 
     /** The labels that describe one mount or file, whose target ends the key. */

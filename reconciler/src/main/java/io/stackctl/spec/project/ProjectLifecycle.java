@@ -1,5 +1,6 @@
 package io.stackctl.spec.project;
 
+import io.stackctl.spec.Defaults;
 import io.stackctl.spec.Namespace;
 import io.stackctl.spec.Restart;
 import io.stackctl.spec.ServiceSpec;
@@ -117,20 +118,38 @@ public final class ProjectLifecycle {
     }
 
     /**
-     * Whether an unhealthy task is stopped. In a project, the task is stopped only if it was healthy before and is
-     * certain to get a replacement.
+     * Whether an unhealthy task is stopped. In a project, the task is stopped only if the file has a
+     * {@code deploy.restart_policy}, and the task was healthy before and is certain to get a replacement.
      */
     public static boolean stopsUnhealthy(ServiceSpec spec, boolean wasHealthy) {
-        var restart = spec.restart();
-        return !applies(spec)
-                || (wasHealthy
-                        && !isOneShot(spec)
-                        && restart.condition() != Restart.Condition.NONE
-                        && restart.maxAttempts() == 0);
+        boolean explicit = spec.labels().containsKey(ProjectLabels.RESTART_POLICY) || !fitsRestartKey(spec.restart());
+        return !applies(spec) || (wasHealthy && explicit && isAlwaysReplaced(spec));
+    }
+
+    /** Records that the file has a {@code deploy.restart_policy}, where that matters and the spec does not show it. */
+    public static ServiceSpec withExplicitRestartPolicy(ServiceSpec spec) {
+        if (!applies(spec) || !isAlwaysReplaced(spec) || !fitsRestartKey(spec.restart())) {
+            return spec;
+        }
+        var labels = new TreeMap<>(spec.labels());
+        labels.put(ProjectLabels.RESTART_POLICY, "true");
+        return spec.withLabels(labels);
+    }
+
+    private static boolean isAlwaysReplaced(ServiceSpec spec) {
+        return !isOneShot(spec)
+                && spec.restart().condition() != Restart.Condition.NONE
+                && spec.restart().maxAttempts() == 0;
+    }
+
+    /** The {@code restart} key sets neither a delay nor a window. */
+    private static boolean fitsRestartKey(Restart restart) {
+        return restart.delay().equals(Defaults.RESTART.delay())
+                && restart.window().equals(Defaults.RESTART.window());
     }
 
     /**
-     * Returns a task's spec with the service's current lifecycle label and restart policy, both of which change without
+     * Returns a task's spec with the service's current lifecycle labels and restart policy, which change without
      * replacing tasks.
      */
     public static ServiceSpec withCurrentLifecycle(ServiceSpec task, ServiceSpec service) {
@@ -138,7 +157,9 @@ public final class ProjectLifecycle {
             return task;
         }
         var labels = new TreeMap<>(task.labels());
-        labels.compute(LABEL, (_, _) -> service.labels().get(LABEL));
+        for (String key : List.of(LABEL, ProjectLabels.RESTART_POLICY)) {
+            labels.compute(key, (_, _) -> service.labels().get(key));
+        }
         return task.withLabels(labels).withRestart(service.restart());
     }
 }

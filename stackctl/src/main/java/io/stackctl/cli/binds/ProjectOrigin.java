@@ -5,15 +5,17 @@ import io.stackctl.compose.model.FileObject;
 import io.stackctl.compose.model.FileUse;
 import io.stackctl.compose.model.Service;
 import io.stackctl.spec.Restart;
+import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.StackSpec;
 import io.stackctl.spec.project.ProjectLabels;
+import io.stackctl.spec.project.ProjectLifecycle;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Labels a project's services with where they come from, whether they refuse restarts explicitly, and which of their secrets and configs are executable there. */
+/** Labels a project's services with where they come from, how their file sets restarts, and which of their secrets and configs are executable there. */
 public final class ProjectOrigin {
     private ProjectOrigin() {}
 
@@ -32,9 +34,18 @@ public final class ProjectOrigin {
                         markExecutables(service.secrets(), file.secrets(), labels);
                         markExecutables(service.configs(), file.configs(), labels);
                     }
-                    return spec.withLabels(labels);
+                    ServiceSpec labeled = spec.withLabels(labels);
+                    return service != null && statesRestartPolicy(service)
+                            ? ProjectLifecycle.withExplicitRestartPolicy(labeled)
+                            : labeled;
                 })
                 .toList());
+    }
+
+    /** An export spells out the policy of {@code restart} too, and already has the labels that tell them apart. */
+    private static boolean statesRestartPolicy(Service service) {
+        return service.deploy().restartPolicy().isPresent()
+                && !service.deploy().labels().containsKey(ProjectLifecycle.LABEL);
     }
 
     private static void markExecutables(

@@ -4,7 +4,6 @@ import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Progress;
-import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskId;
@@ -171,7 +170,7 @@ record RolloutCount(long reached, long total, Progress.Direction direction) {
         }
 
         private boolean isUp(Task task) {
-            return (task.alive() && task.serving() instanceof Serving.InRotation) || completed.contains(task.id());
+            return (task.alive() && task.isHealthyInRotation()) || completed.contains(task.id());
         }
 
         private boolean isNew(Task task) {

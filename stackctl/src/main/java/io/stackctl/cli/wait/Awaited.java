@@ -10,6 +10,7 @@ import io.stackctl.cluster.Stack;
 import io.stackctl.report.Expectation;
 import io.stackctl.report.ReleaseFacts;
 import io.stackctl.report.StackStatus;
+import io.stackctl.report.Verdict;
 import io.stackctl.spec.ServiceSpec;
 import java.time.Duration;
 import java.util.List;
@@ -43,6 +44,13 @@ public sealed interface Awaited permits AwaitedStack, AwaitedService {
 
     /** The stack with its history. Empty for a service, and if it cannot be read, which must not change the exit code. */
     Optional<Stack> history(ClusterClient client) throws InterruptedException;
+
+    /** Reads the history only if it can change the verdict. */
+    default Verdict verdict(ClusterClient client, StackStatus status, Expectation expected)
+            throws InterruptedException {
+        Verdict verdict = Verdict.of(status, expected);
+        return verdict instanceof Verdict.Degraded ? Verdict.of(status, expected, history(client)) : verdict;
+    }
 
     /** The specs of all tasks. Empty if they cannot be read, which must not change the exit code. */
     default Map<SpecKey, ServiceSpec> taskSpecs(ClusterClient client) throws InterruptedException {

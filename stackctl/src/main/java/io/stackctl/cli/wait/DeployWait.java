@@ -26,6 +26,7 @@ import io.stackctl.report.FailureCause;
 import io.stackctl.report.Fault;
 import io.stackctl.report.HeldUpdates;
 import io.stackctl.report.PartialStatus;
+import io.stackctl.report.RecoveredService;
 import io.stackctl.report.ReleaseFacts;
 import io.stackctl.report.ReleaseReport;
 import io.stackctl.report.RolloutWaits;
@@ -217,10 +218,10 @@ public final class DeployWait {
         advisor.newAdvice(status)
                 .forEach(advice -> printer.showAdvice(advice, context.clock().instant()));
         startDeferred = new RolloutWaits(status, Optional.empty()).defersStart();
-        return switch (Verdict.of(status, expected)) {
+        return switch (awaited.verdict(client, status, expected)) {
             case Verdict.InProgress _ -> Optional.empty();
-            case Verdict.Converged _ -> Optional.of(finishConverged());
-            case Verdict.Canary(var summary) -> Optional.of(finishCanary(summary));
+            case Verdict.Converged _ -> Optional.of(finishConverged(status));
+            case Verdict.Canary(var summary) -> Optional.of(finishCanary(summary, status));
             case Verdict.RolledBack _ -> finishFailed(ExitCode.ROLLED_BACK, "failed and was rolled back", status);
             case Verdict.Failed _ ->
                 finishFailed(
@@ -344,7 +345,7 @@ public final class DeployWait {
                         printMessage((group.service().isEmpty() ? "" : group.service() + ": ") + group.text()));
     }
 
-    private ExitCode finishConverged() {
+    private ExitCode finishConverged(StackStatus status) throws InterruptedException {
         printRepeatCounts();
         if (expected.changed()
                 || (expected.rollback() && sawRollout)
@@ -355,9 +356,22 @@ public final class DeployWait {
         }
         printer.end();
         warnAboutIgnoredFailures();
+        warnAboutRecoveredServices(status);
         warnAboutNodes();
         printer.onFinished(Optional.empty());
         return ExitCode.SUCCESS;
+    }
+
+    private void warnAboutRecoveredServices(StackStatus status) throws InterruptedException {
+        if (Verdict.brokenService(status, expected).isEmpty()) {
+            return;
+        }
+        for (var service : RecoveredService.of(status, expected, awaited.history(client))) {
+            context.printNotice(
+                    "warning: service " + service.shortName() + ", which was not changed, failed " + service.failures()
+                            + " times in a row, starting before this release, and serves again. See why with: "
+                            + context.onSameCluster("stackctl service ps " + service.name()));
+        }
     }
 
     /** Explains why a failure that this command has shown did not fail it. */
@@ -385,8 +399,9 @@ public final class DeployWait {
         });
     }
 
-    private ExitCode finishCanary(String summary) {
+    private ExitCode finishCanary(String summary, StackStatus status) throws InterruptedException {
         printRepeatCounts();
+        warnAboutRecoveredServices(status);
         warnAboutNodes();
         context.printNotice("canary of " + awaited.name() + " is serving: " + summary + ". Continue with: "
                 + context.onSameCluster("stackctl promote " + awaited.name()) + ", or roll back with: "

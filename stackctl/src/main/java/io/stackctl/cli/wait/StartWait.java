@@ -147,7 +147,7 @@ public final class StartWait {
         if (quarantine.isPresent()) {
             return Optional.of(new Failed());
         }
-        return switch (Verdict.of(status, expected)) {
+        return switch (awaited.verdict(client, status, expected)) {
             case Verdict.InProgress _ -> concludeRollout(status);
             case Verdict.Converged _ -> Optional.of(new Started());
             case Verdict.Canary(var summary) -> giveUp("only the canary is updated until it is promoted: " + summary);

@@ -206,6 +206,14 @@ public final class Agent {
         container.phase = Phase.STARTING;
         container.files.ifPresent(TaskFiles::start);
         become(key, container, Phase.STARTING);
+        if (Images.quits(image(key))) {
+            world.after(world.between(100, 400), () -> {
+                if (container.phase == Phase.STARTING && !container.stopping) {
+                    become(key, container, Phase.COMPLETE);
+                }
+            });
+            return;
+        }
         if (applied.isPresent()) {
             var server = new Server(world, this, key, container);
             servers.put(key, server);

@@ -217,4 +217,9 @@ public final class Images {
     public static boolean good(String image) {
         return image.startsWith("good") || image.startsWith("batch");
     }
+
+    /** Whether every container exits successfully before it is reported as running. */
+    static boolean quits(String image) {
+        return image.startsWith("quits");
+    }
 }

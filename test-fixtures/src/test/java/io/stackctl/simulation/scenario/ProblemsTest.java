@@ -94,6 +94,28 @@ class ProblemsTest {
     }
 
     @Test
+    void aProjectsUnhealthyTaskIsNotifiedOnceWhileItsCheckFlaps() {
+        steps.deploy("web good:1 replicas=1 lifecycle");
+        Task task = world.tasks().getFirst();
+
+        for (String error : List.of("unhealthy: password=hunter2", "", "unhealthy", "")) {
+            world.leader.report(
+                    task.node().orElseThrow(),
+                    task.key(),
+                    Phase.RUNNING,
+                    Optional.of(error).filter(text -> !text.isEmpty()));
+            steps.accepted(new OperatorCommand.Wait(20_000));
+            assertThat(sent("unhealthy")).containsExactly("firing a_web");
+            assertThat(lastMessage())
+                    .startsWith("task 1 fails its health check; ")
+                    .doesNotContain("hunter2");
+        }
+
+        steps.accepted(new OperatorCommand.Wait(60_000));
+        assertThat(sent("unhealthy")).containsExactly("firing a_web", "resolved a_web");
+    }
+
+    @Test
     void aGlobalTaskIsNamedByItsNodesHostname() {
         steps.deploy("agent broken:1 GLOBAL");
         world.settle(Duration.ofMinutes(5));

@@ -266,15 +266,15 @@ class ProjectLifecycleTest {
     }
 
     @Test
-    void anUnhealthyTaskLosesTrafficUntilItRecovers() {
-        up("web good:1 replicas=1 no-restart");
+    void anUnhealthyTaskLosesTrafficToAHealthyOneUntilItRecovers() {
+        up("web good:1 no-restart");
         var task = live("web").getFirst();
 
         report(task, Phase.RUNNING, Optional.of(Status.UNHEALTHY));
-        assertThat(live("web")).extracting(Task::serving).containsExactly(Serving.PENDING);
+        assertThat(live("web").getFirst().serving()).isEqualTo(Serving.PENDING);
 
         report(task, Phase.RUNNING, Optional.empty());
-        assertThat(live("web")).extracting(Task::id).containsExactly(task.id());
+        assertThat(live("web").getFirst().id()).isEqualTo(task.id());
         assertThat(live("web").getFirst().serving()).isInstanceOf(Serving.InRotation.class);
     }
 

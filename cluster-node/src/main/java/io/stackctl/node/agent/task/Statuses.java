@@ -178,10 +178,16 @@ public final class Statuses {
     /** The task is temporarily blocked. It keeps its phase and shows the reason. */
     static Status blocked(Status before, Instant at, TaskError reason) {
         var error = truncate(reason);
-        // The new error replaces the one that marks the task as unhealthy, so set the halted flag to keep the task out
-        // of the load balancers.
-        boolean halted = before.processExited() || (before.phase() == Phase.RUNNING && before.unhealthy());
-        return waiting(before, at, TaskActivity.waiting(error.text()), Optional.of(error), halted)
+        // An overloaded engine must neither cost an unhealthy task the traffic that it has, nor make it look healthy.
+        boolean unhealthy = before.phase() == Phase.RUNNING && before.unhealthy();
+        boolean staysUnhealthy = unhealthy && !(error instanceof TaskError.CannotStop);
+        boolean halted = before.processExited() || (unhealthy && !staysUnhealthy);
+        return waiting(
+                        before,
+                        at,
+                        TaskActivity.waiting(error.text()),
+                        staysUnhealthy ? before.typedError() : Optional.of(error),
+                        halted)
                 .withHealth(before.health().withFailedCheck(Optional.empty()));
     }
 

@@ -95,7 +95,7 @@ final class TaskStatusTracker {
         beforeFailure = beforeFailure.or(() -> Optional.of(status));
         var blocked = Statuses.blocked(status, clock.instant(), reason);
         lastFailure = Optional.of(blocked);
-        if (!blocked.error().equals(status.error())) {
+        if (!blocked.error().equals(status.error()) || (blocked.unhealthy() && !stillShows(blocked))) {
             setStatus(blocked);
         }
     }

@@ -19,6 +19,7 @@ import io.stackctl.node.docker.RuntimeFailure.Kind;
 import io.stackctl.node.limits.AgentLimits;
 import io.stackctl.spec.Command;
 import io.stackctl.spec.ContainerDns;
+import io.stackctl.spec.Defaults;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.PortSpec;
@@ -168,7 +169,7 @@ class TaskRunnerTest {
     }
 
     @Test
-    void aProjectsTaskThatHasNotBeenHealthyYetKeepsRunningAndIsStoppedOnlyIfItFailsLater() {
+    void withAnExplicitPolicyAProjectsTaskIsStoppedOnlyIfItHasBeenHealthy() {
         startInProject(Restart.Condition.ANY, 0);
 
         bench.engine.health("t1", Health.UNHEALTHY, "still loading\n");
@@ -192,6 +193,26 @@ class TaskRunnerTest {
         bench.engine.health("t1", Health.HEALTHY, "ok");
         awaitError(Optional.empty());
 
+        assertThat(bench.engine.of("t1").orElseThrow().condition()).isEqualTo(Condition.RUNNING);
+    }
+
+    @Test
+    void aProjectsTaskWithTheRestartKeyKeepsRunningAndStaysUnhealthyWhileTheEngineFails() {
+        bench.follow(nodeState(1).with(task("t1").checked().inProject(Defaults.RESTART)));
+        Await.until("the container was started", WorkerFixture.LIMIT, () -> bench.engine.starts("t1") == 1);
+        bench.engine.health("t1", Health.HEALTHY, "ok");
+        bench.await("t1", Phase.RUNNING);
+        bench.engine.health("t1", Health.UNHEALTHY, "maintenance");
+        awaitError(Optional.of("unhealthy: maintenance"));
+
+        bench.engine.fail(Verb.INSPECT, new RuntimeFailure(RuntimeFailure.Kind.UNREACHABLE, "timed out"));
+        bench.engine.health("t1", Health.UNHEALTHY, "maintenance");
+        bench.awaitMessage("t1", "timed out");
+        assertThat(bench.status("t1").orElseThrow()).matches(status -> status.unhealthy() && !status.processExited());
+
+        bench.engine.succeed(Verb.INSPECT);
+        bench.engine.health("t1", Health.HEALTHY, "ok");
+        awaitError(Optional.empty());
         assertThat(bench.engine.of("t1").orElseThrow().condition()).isEqualTo(Condition.RUNNING);
     }
 

@@ -6,7 +6,6 @@ import io.stackctl.cli.output.NaturalOrder;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Phase;
-import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.Task;
@@ -214,7 +213,7 @@ final class TaskFields {
         if (task.node().isEmpty() || task.notBefore().isAfter(now)) {
             return DisplayState.WAITING;
         }
-        return task.phase() == Phase.RUNNING && task.serving() instanceof Serving.InRotation
+        return task.phase() == Phase.RUNNING && task.isHealthyInRotation()
                 ? DisplayState.RUNNING
                 : DisplayState.STARTING;
     }

@@ -8,7 +8,6 @@ import io.stackctl.cli.framework.Limits;
 import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Progress;
-import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Task;
 import io.stackctl.plan.ServiceOperations;
 import io.stackctl.release.RunTemplates;
@@ -130,8 +129,7 @@ final class RunDependencies {
         return hasCompleted(state, tasks)
                 || switch (dependency.condition()) {
                     case STARTED -> tasks.stream().anyMatch(task -> isUp(task) || hasRunAndFailed(state, task));
-                    case HEALTHY ->
-                        tasks.stream().anyMatch(task -> task.alive() && task.serving() instanceof Serving.InRotation);
+                    case HEALTHY -> tasks.stream().anyMatch(task -> task.alive() && task.isHealthyInRotation());
                     // A service that always restarts is never idle.
                     case COMPLETED ->
                         state.spec().restart().condition() == Restart.Condition.ANY

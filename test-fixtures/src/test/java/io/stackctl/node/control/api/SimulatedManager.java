@@ -21,6 +21,8 @@ import io.stackctl.release.RollbackPurpose;
 import io.stackctl.simulation.engine.Images;
 import io.stackctl.simulation.engine.World;
 import io.stackctl.simulation.operator.Handlers;
+import io.stackctl.wire.proto.AwaitRevisionReply;
+import io.stackctl.wire.proto.AwaitRevisionRequest;
 import io.stackctl.wire.proto.ControlGrpc;
 import io.stackctl.wire.proto.DeployReply;
 import io.stackctl.wire.proto.DeployRequest;
@@ -170,6 +172,15 @@ public final class SimulatedManager extends ControlGrpc.ControlImplBase implemen
         observer.onError(io.grpc.Status.FAILED_PRECONDITION
                 .withDescription("the command still waits")
                 .asException());
+    }
+
+    @Override
+    public void awaitRevision(AwaitRevisionRequest request, StreamObserver<AwaitRevisionReply> observer) {
+        respond(
+                observer,
+                AwaitRevisionReply.newBuilder()
+                        .setRevision(world.state.revision().value())
+                        .build());
     }
 
     @Override
