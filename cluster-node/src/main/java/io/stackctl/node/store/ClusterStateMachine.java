@@ -37,6 +37,9 @@ final class ClusterStateMachine implements StateMachine {
 
     /** The state machine's interface to Raft. */
     interface Raft {
+        /** Reports that this manager no longer leads. */
+        void leaderStopped();
+
         /** Requests a snapshot. */
         void takeSnapshot();
 
@@ -238,6 +241,7 @@ final class ClusterStateMachine implements StateMachine {
         leaderTerm = NOT_LEADER;
         if (status.getCode() != RaftError.ESHUTDOWN.getNumber()) {
             listener.leaderStop();
+            raft.leaderStopped();
         }
     }
 

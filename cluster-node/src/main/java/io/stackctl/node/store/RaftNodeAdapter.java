@@ -75,4 +75,9 @@ final class RaftNodeAdapter implements ClusterStateMachine.Raft {
             return OptionalLong.empty();
         }
     }
+
+    @Override
+    public void leaderStopped() {
+        new NodeInternals(node).endUnlimitedLease();
+    }
 }

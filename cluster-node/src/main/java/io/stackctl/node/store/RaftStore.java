@@ -110,7 +110,8 @@ public final class RaftStore implements Store {
 
         RaftService.Backend backend(OlderManagers olderManagers) {
             var leaders = new KnownLeaders(directory, voters(), stateMachine, fatalErrors);
-            return new RaftService.Backend((RaftServerService) node, channels, headerCodec, leaders, olderManagers);
+            return new RaftService.Backend(
+                    (RaftServerService) node, channels, headerCodec, leaders, olderManagers, new VoteRequests(node));
         }
     }
 
@@ -183,6 +184,7 @@ public final class RaftStore implements Store {
                 () -> LogDiagnosis.of(directory, space));
         try {
             checkVoter(node, directory);
+            new NodeInternals(node).forgetAssumedCommits();
             directory.keys().onLogOpened(storage.lastIndex());
             olderManagers.logOpened(storage.lastFormat());
             if (!settings.initialVoters.isEmpty()) {
@@ -202,12 +204,15 @@ public final class RaftStore implements Store {
 
     /**
      * Fails the start if this voter is missing from its own voter list, because it would otherwise wait forever. The
-     * likely cause is a damaged list.
+     * likely cause is a damaged list. A manager that is being removed starts, because the others may need its vote.
      */
     private static void checkVoter(Node node, RaftDirectory directory) throws StoreException {
         var voters = ((NodeImpl) node).getCurrentConf();
         var self = node.getNodeId().getPeerId();
-        if (directory.wasOpened() && !voters.contains(self)) {
+        var internals = new NodeInternals(node);
+        boolean isLeaving = internals.configuration().getOldConf().contains(self)
+                || internals.lastEntryBeforeRemoval().isPresent();
+        if (directory.wasOpened() && !voters.contains(self) && !isLeaving) {
             throw new StoreException("the data in " + directory + " lists the managers " + voters
                     + " but not this manager, " + self
                     + ": the data is damaged, or this node was removed as a manager. " + StoreException.REPLACE_DATA);
@@ -250,7 +255,7 @@ public final class RaftStore implements Store {
         raft.setMaxElectionDelayMs((int) RaftLimits.ELECTION_TIMEOUT.toMillis());
         raft.setMaxByteCountPerRpc(SNAPSHOT_CHUNK_BYTES);
         options.setElectionTimeoutMs((int) RaftLimits.ELECTION_TIMEOUT.toMillis());
-        options.setCatchupMargin(StoreLimits.RAFT_CATCH_UP_MARGIN);
+
         // Snapshots are triggered by the amount written, never by time.
         options.setSnapshotIntervalSecs(0);
         options.setInitialConf(

@@ -18,6 +18,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** The voters of a running Raft node. */
 final class Voters implements Quorum {
@@ -68,12 +69,16 @@ final class Voters implements Quorum {
         return directory.wasRemovedByRecovery(other) && !voters().contains(other);
     }
 
-    /** Whether this manager is the only voter. */
+    /** Whether this manager is the only voter. It is not while a joint configuration needs another one. */
     boolean isOnlyVoter() {
-        return ((NodeImpl) node)
-                .getCurrentConf()
-                .listPeers()
-                .equals(List.of(node.getNodeId().getPeerId()));
+        return voters().equals(List.of(Peer.of(node.getNodeId().getPeerId())))
+                && oldVoters().isEmpty();
+    }
+
+    /** Returns the voters from before the change, if the newest configuration is a joint one. */
+    private List<Peer> oldVoters() {
+        return new NodeInternals(node)
+                .configuration().getOldConf().listPeers().stream().map(Peer::of).toList();
     }
 
     @Override
@@ -92,19 +97,29 @@ final class Voters implements Quorum {
                     "that manager was abandoned when this manager recovered the cluster; run \"stackctl cluster "
                             + "recover\" again to remove it from the cluster");
         }
-        return change(done -> node.addPeer(voter.id(), done), timeout);
+        // Shorter than the log, so that a new voter has at least one configuration. Without one, it would not vote.
+        long margin =
+                Math.clamp(new NodeInternals(node).log().getLastLogIndex() - 1, 0, StoreLimits.RAFT_CATCH_UP_MARGIN);
+        node.getOptions().setCatchupMargin((int) margin);
+        return change(voter, done -> node.addPeer(voter.id(), done), timeout);
     }
 
     @Override
     public ChangeResult remove(Peer voter, Duration timeout) throws InterruptedException {
-        return change(done -> node.removePeer(voter.id(), done), timeout);
+        return change(voter, done -> node.removePeer(voter.id(), done), timeout);
     }
 
-    private static ChangeResult change(Consumer<Closure> change, Duration timeout) throws InterruptedException {
+    private ChangeResult change(Peer voter, Consumer<Closure> change, Duration timeout) throws InterruptedException {
         var deadline = Deadline.after(timeout);
         while (true) {
             var outcome = new CompletableFuture<Status>();
-            change.accept(outcome::complete);
+            try {
+                change.accept(outcome::complete);
+            } catch (IllegalArgumentException alreadyInLog) {
+                // An earlier attempt has continued. There are no learners, so this changes nothing, and succeeds once
+                // that attempt is complete.
+                node.removeLearners(List.of(voter.id()), outcome::complete);
+            }
             var status = await(outcome, deadline.remainingNanos());
             if (status.isEmpty()) {
                 return new ChangeResult.Failed("no response within " + timeout.toSeconds() + " s");
@@ -157,13 +172,22 @@ final class Voters implements Quorum {
             return new ChangeResult.Failed(
                     "this manager has never been a voter, so it may be missing changes that the other managers committed");
         }
+        List<Peer> all = Stream.concat(voters().stream(), oldVoters().stream())
+                .distinct()
+                .toList();
         try {
             directory.markRemovedByRecovery(
-                    voters().stream().filter(voter -> !voter.id().equals(self)).toList());
+                    all.stream().filter(voter -> !voter.id().equals(self)).toList());
         } catch (StoreException unwritable) {
             return new ChangeResult.Failed(String.valueOf(unwritable.getMessage()));
         }
-        var status = node.resetPeers(new Configuration(List.of(self)));
+        // jraft would keep a joint configuration whose new voters are the wanted ones, so replace that first.
+        var status = voters().size() == 1
+                ? node.resetPeers(new Configuration(all.stream().map(Peer::id).toList()))
+                : Status.OK();
+        if (status.isOk()) {
+            status = node.resetPeers(new Configuration(List.of(self)));
+        }
         return status.isOk()
                 ? new ChangeResult.Done()
                 : new ChangeResult.Failed(status.getRaftError() + ": " + status.getErrorMsg());

@@ -1,5 +1,7 @@
 package io.stackctl.node.store;
 
+import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
+import com.google.protobuf.InvalidProtocolBufferException;
 import io.grpc.BindableService;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
@@ -36,6 +38,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAccumulator;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /**
@@ -71,6 +74,24 @@ final class FaultyNetwork implements AutoCloseable {
     private final LongAccumulator mostUnanswered = new LongAccumulator(Math::max, 0);
 
     private final AtomicInteger withoutMemory = new AtomicInteger();
+
+    private volatile BiConsumer<Peer, AppendEntriesRequest> beforeEntries = (_, _) -> {};
+
+    /** Shows each message with entries and its sender to the observer. A link that the observer cuts drops the message. */
+    void beforeEntries(BiConsumer<Peer, AppendEntriesRequest> observer) {
+        beforeEntries = observer;
+    }
+
+    private void observe(RaftRequest request) {
+        try {
+            if (request.getSequence() > 0) {
+                beforeEntries.accept(
+                        Peer.parse(request.getFrom()).orElseThrow(), AppendEntriesRequest.parseFrom(request.getBody()));
+            }
+        } catch (InvalidProtocolBufferException malformed) {
+            throw new IllegalStateException("a manager sent a malformed message", malformed);
+        }
+    }
 
     /** Makes the given number of messages with entries fail to allocate their buffers. */
     void runOutOfMemory(int messages) {
@@ -272,6 +293,7 @@ final class FaultyNetwork implements AutoCloseable {
                             cancel("no memory", null);
                             throw new OutOfMemoryError("of a test");
                         }
+                        observe(request);
                         unanswered.put(request.getSequence(), bytes);
                         mostUnanswered.accumulate(unanswered.values().stream()
                                 .mapToLong(Integer::longValue)

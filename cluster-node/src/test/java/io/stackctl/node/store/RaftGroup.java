@@ -1,6 +1,8 @@
 package io.stackctl.node.store;
 
+import com.alipay.sofa.jraft.Node;
 import com.alipay.sofa.jraft.NodeManager;
+import com.alipay.sofa.jraft.rpc.RpcRequests;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.NodeId;
@@ -13,6 +15,9 @@ import io.stackctl.node.store.RaftStore.Sync;
 import io.stackctl.node.store.transport.PeerChannels;
 import io.stackctl.node.store.transport.RaftLimits;
 import io.stackctl.node.wiring.ControlPlane;
+import io.stackctl.wire.proto.RaftCall;
+import io.stackctl.wire.proto.RaftGrpc;
+import io.stackctl.wire.proto.RaftRequest;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,9 +25,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 
 /** Several managers in one process, each with its own directory, on a network that can be partitioned. */
@@ -41,6 +49,11 @@ final class RaftGroup implements AutoCloseable {
          */
         Optional<Long> leads() {
             return recorder.leads();
+        }
+
+        /** Returns the jraft node of a running manager. */
+        Node node() {
+            return NodeManager.getInstance().get("stackctl", peer.id());
         }
 
         private void start() throws StoreException {
@@ -62,6 +75,8 @@ final class RaftGroup implements AutoCloseable {
     private final List<Peer> founders;
     private final List<Recorder> recorders = new CopyOnWriteArrayList<>();
     private final List<Throwable> faults = new CopyOnWriteArrayList<>();
+    private final AtomicLong acknowledged = new AtomicLong();
+    private final Set<Member> dead = ConcurrentHashMap.newKeySet();
     private int killed;
     private boolean governed;
     private final Map<NodeId, Member> members = new ConcurrentSkipListMap<>();
@@ -182,7 +197,7 @@ final class RaftGroup implements AutoCloseable {
         var left = member.disk.copied(directory.resolve(member.peer + "-killed-" + ++killed));
         member.close();
         network.repair(member.peer.node());
-        start(member.peer, founders, left);
+        start(member.peer, founders.contains(member.peer) ? founders : List.of(), left);
     }
 
     /** Starts a stopped manager again with the given disk. */
@@ -337,14 +352,57 @@ final class RaftGroup implements AutoCloseable {
         }
     }
 
-    private static boolean isWritten(Member leader, long wanted, Function<ClusterState, Transaction> next)
+    /** Proposes the next numbered write once, to a manager that may be about to lose its leadership. */
+    void tryWrite(Member leader) {
+        try {
+            isWritten(leader, Writes.last(leader.store.state()) + 1, Writes::next);
+        } catch (InterruptedException e) {
+            throw new IllegalStateException("the test was interrupted", e);
+        }
+    }
+
+    /** Returns the number of the last acknowledged write. */
+    long acknowledged() {
+        return acknowledged.get();
+    }
+
+    /** For a manager that counts as killed, although its store still runs. */
+    void ignoreAcknowledgmentsOf(Member member) {
+        dead.add(member);
+    }
+
+    /** Asks for a pre-vote in the candidate's name, as if it had the newest possible log. */
+    boolean grantsPreVote(Member voter, Member candidate) throws Exception {
+        var request = RpcRequests.RequestVoteRequest.newBuilder()
+                .setPreVote(true)
+                .setGroupId(voter.node().getGroupId())
+                .setServerId(candidate.peer.id().toString())
+                .setPeerId(voter.peer.id().toString())
+                .setTerm(Long.MAX_VALUE)
+                .setLastLogTerm(Long.MAX_VALUE)
+                .setLastLogIndex(Long.MAX_VALUE);
+        var envelope = RaftRequest.newBuilder()
+                .setCall(RaftCall.RAFT_CALL_REQUEST_VOTE)
+                .setFrom(candidate.peer.toString())
+                .setTo(voter.peer.toString())
+                .setBody(request.build().toByteString());
+        var channel = network.from(candidate.peer.node()).channelTo(voter.peer.node());
+        var reply = RaftGrpc.newBlockingStub(channel.orElseThrow()).call(envelope.build());
+        return RpcRequests.RequestVoteResponse.parseFrom(reply.getBody()).getGranted();
+    }
+
+    private boolean isWritten(Member leader, long wanted, Function<ClusterState, Transaction> next)
             throws InterruptedException {
         var term = leader.leads();
         var state = leader.store.state();
         if (term.isEmpty() || Writes.last(state) >= wanted) {
             return Writes.last(state) >= wanted;
         }
-        return leader.store.propose(next.apply(state), term.get()) instanceof ProposalOutcome.Applied;
+        boolean applied = leader.store.propose(next.apply(state), term.get()) instanceof ProposalOutcome.Applied;
+        if (applied && !dead.contains(leader)) {
+            acknowledged.accumulateAndGet(wanted, Math::max);
+        }
+        return applied;
     }
 
     /** Returns the state of a member that is known to be up to date. Heals the network first if there is no quorum. */

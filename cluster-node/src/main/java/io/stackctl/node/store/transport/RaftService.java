@@ -20,6 +20,7 @@ import io.stackctl.wire.proto.RaftRequest;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,13 +35,15 @@ public final class RaftService extends RaftGrpc.RaftImplBase {
      * The components that handle calls while the store is running.
      *
      * @param leaders decides which leaders to accept
+     * @param votes restates a candidate's request before Raft judges it
      */
     public record Backend(
             RaftServerService node,
             PeerChannels channels,
             SnapshotTransit transit,
             LeaderFilter leaders,
-            ElectionRule elections) {}
+            ElectionRule elections,
+            UnaryOperator<RpcRequests.RequestVoteRequest> votes) {}
 
     /**
      * @param self this peer's name, without the port
@@ -171,7 +174,7 @@ public final class RaftService extends RaftGrpc.RaftImplBase {
             case PING -> error(call.emptyReply(), RaftError.SUCCESS, "");
             case APPEND_ENTRIES ->
                 raft.node.handleAppendEntriesRequest(RpcRequests.AppendEntriesRequest.parseFrom(body), done);
-            case REQUEST_VOTE -> vote(raft.node, RpcRequests.RequestVoteRequest.parseFrom(body));
+            case REQUEST_VOTE -> vote(raft.node, raft.votes.apply(RpcRequests.RequestVoteRequest.parseFrom(body)));
             case INSTALL_SNAPSHOT ->
                 raft.node.handleInstallSnapshot(RpcRequests.InstallSnapshotRequest.parseFrom(body), done);
             case TIMEOUT_NOW -> raft.node.handleTimeoutNowRequest(RpcRequests.TimeoutNowRequest.parseFrom(body), done);
