@@ -3,7 +3,6 @@ package io.stackctl.rollout;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Service;
-import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.Task;
@@ -138,6 +137,6 @@ public record MigratedSchema(ClusterState state, Stack stack, StackRevision fail
     }
 
     private static boolean serves(Task task) {
-        return task.alive() && task.occupiesSlot() && task.serving() instanceof Serving.InRotation;
+        return task.alive() && task.occupiesSlot() && task.isHealthyInRotation();
     }
 }

@@ -295,15 +295,14 @@ class UndoTest {
     void aRollbackThatSparesADatabaseSaysSoWithItsExitCode(String option) throws IOException {
         String services = """
         services:
-          web: {image: 'app:%1$d', deploy: {update_config: {monitor: 1ms}, rollback_config: {monitor: 1ms}}}
-          db: {image: 'app:%1$d', volumes: ['data:/data'], deploy: {update_config: {monitor: 1ms}, rollback_config: {monitor: 1ms}}}
+          web: {image: 'app:VERSION', deploy: {update_config: {monitor: 1ms}, rollback_config: {monitor: 1ms}}}
+          db: {image: 'app:VERSION', volumes: ['data:/data'], deploy: {update_config: {monitor: 1ms}, rollback_config: {monitor: 1ms}}}
         volumes: {data: {}}
         """;
         for (int version = 1; version <= 2; version++) {
-            run(
-                    0,
-                    "deploy --resolve-image never -c "
-                            + Files.writeString(directory.resolve("data.yml"), services.formatted(version)) + " other");
+            Path file = Files.writeString(
+                    directory.resolve("data.yml"), services.replace("VERSION", String.valueOf(version)));
+            run(0, "deploy --resolve-image never -c " + file + " other");
         }
 
         String output = run(8, "rollback --to previous other" + option);

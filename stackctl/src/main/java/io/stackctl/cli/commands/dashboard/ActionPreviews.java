@@ -36,7 +36,7 @@ final class ActionPreviews {
                             .map(previous -> RevisionChanges.edits(
                                     found.stackName().orElse(""),
                                     found.spec(),
-                                    keepsSecrets ? withSecretsOf(found.spec(), previous) : previous)))
+                                    keepsSecrets ? SecretChanges.withSecretsOf(found.spec(), previous) : previous)))
                     .map(lines -> Value.of(lines.stream().map(" "::concat).toList()));
         }
         String stack = parameters.getOrDefault("stack", "");
@@ -56,18 +56,10 @@ final class ActionPreviews {
                 .map(restored -> current.services().stream()
                         .filter(running -> running.name().equals(restored.name()))
                         .findFirst()
-                        .map(running -> withSecretsOf(running, restored))
+                        .map(running -> SecretChanges.withSecretsOf(running, restored))
                         .orElse(restored))
                 .toList();
         return target.withServices(services).withContents(current.secrets(), target.configs());
-    }
-
-    private static ServiceSpec withSecretsOf(ServiceSpec current, ServiceSpec target) {
-        var container = target.container();
-        var secrets = container.secrets().stream()
-                .map(secret -> SecretChanges.successor(current, secret).orElse(secret))
-                .toList();
-        return target.withContainer(container.withFiles(secrets, container.configs()));
     }
 
     private StackSpec spec(String stack, String revision) throws ClusterException, InterruptedException {

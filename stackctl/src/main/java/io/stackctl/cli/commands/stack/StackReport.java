@@ -159,7 +159,8 @@ record StackReport(LatestDeploy deploy, ReleaseFacts facts, List<Problem> proble
     }
 
     private boolean isDegraded() {
-        var outages = List.of(ProblemKind.CRASH_LOOP, ProblemKind.SERVICE_DOWN, ProblemKind.SERVICE_DEGRADED);
+        var outages = List.of(
+                ProblemKind.CRASH_LOOP, ProblemKind.SERVICE_DOWN, ProblemKind.SERVICE_DEGRADED, ProblemKind.UNHEALTHY);
         return Verdict.brokenService(status(), facts.expected()).isPresent()
                 || problems.stream().map(Problem::kind).anyMatch(outages::contains);
     }

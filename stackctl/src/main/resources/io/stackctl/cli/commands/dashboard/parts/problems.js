@@ -16,7 +16,7 @@ const MOST_LISTED = 8;
 const PLACEMENT_MILLIS = 10_000;
 
 /** The kinds of problem that one failing task raises together, the most specific first. */
-const SYMPTOMS = ['deploy-failed', 'crash-loop', 'job-failed', 'service-down', 'service-degraded'];
+const SYMPTOMS = ['deploy-failed', 'crash-loop', 'job-failed', 'service-down', 'service-degraded', 'unhealthy'];
 /** The states of a service whose reason is also the text of a problem of this kind. */
 const KIND_OF_STATE = { QUARANTINED: 'quarantined', CANNOT_START: 'volume-wait' };
 
