@@ -19,7 +19,19 @@ public final class InputTrace {
      * @param name a variable's name, or a file's absolute path
      * @param supplied false for a variable that is empty or unset, and for an absent file
      */
-    public record Use(DeployInput.Kind kind, String name, boolean supplied) {}
+    public record Use(DeployInput.Kind kind, String name, boolean supplied, Fallback fallback) {
+        public Use(DeployInput.Kind kind, String name, boolean supplied) {
+            this(kind, name, supplied, Fallback.UNSTATED);
+        }
+    }
+
+    /** What a compose file puts in place of a variable that is missing. */
+    public enum Fallback {
+        DEFAULT,
+        NONE,
+        /** The use is no reference in a compose file, or the variable has a value. */
+        UNSTATED
+    }
 
     /** {@code namedPath} is that of the file on the command line that is, or includes, {@code file}. */
     record Merged(String namedPath, NormalizedFile file) {}

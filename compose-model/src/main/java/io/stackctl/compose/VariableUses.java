@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Finds the variables that a value reads, and the env files that supply them. */
 final class VariableUses {
@@ -19,6 +20,7 @@ final class VariableUses {
     /** {@code value} is as written, before interpolation. */
     static List<Use> in(Yaml value, Context context) {
         var names = new ArrayList<String>();
+        var withoutDefault = new HashSet<String>();
         var pending = new ArrayDeque<>(List.of(value));
         while (!pending.isEmpty()) {
             switch (pending.remove()) {
@@ -27,11 +29,37 @@ final class VariableUses {
                 case Yaml.Scalar scalar -> {
                     if (scalar.value() instanceof ScalarValue.Text(var text) && Template.hasVariables(text)) {
                         var _ = Template.interpolate(text, name -> lookUp(name, names, context), context.dialect());
+                        withoutDefault.addAll(withoutDefault(text, context));
                     }
                 }
             }
         }
-        return of(names, context);
+        Set<String> referenced = new HashSet<>(names);
+        return of(names, context).stream()
+                .map(use -> use.supplied() || !referenced.contains(use.name())
+                        ? use
+                        : new Use(
+                                use.kind(),
+                                use.name(),
+                                false,
+                                withoutDefault.contains(use.name())
+                                        ? InputTrace.Fallback.NONE
+                                        : InputTrace.Fallback.DEFAULT))
+                .toList();
+    }
+
+    /** The empty or unset variables for which the text has no default. */
+    private static List<String> withoutDefault(String text, Context context) {
+        return switch (Template.interpolate(
+                text, name -> context.environment().get(name).filter(value -> !value.isEmpty()), context.dialect())) {
+            case Template.Interpolated result ->
+                result.uses().stream()
+                        .filter(Template.Use::isUnsetWithoutDefault)
+                        .map(Template.Use::name)
+                        .toList();
+            case Template.Missing missing -> List.of(missing.name());
+            case Template.Malformed _ -> List.of();
+        };
     }
 
     private static Optional<String> lookUp(String name, List<String> names, Context context) {

@@ -79,6 +79,10 @@ public sealed interface Change {
 
     record RemoveReplicaFiles(String key) implements Change {}
 
+    record PutDeployRecord(DeployRecord record) implements Change {}
+
+    record RemoveDeployRecord(String stack) implements Change {}
+
     record PutFormerVirtualIps(FormerVirtualIps former) implements Change {}
 
     record RemoveFormerVirtualIps(ServiceId service) implements Change {}

@@ -21,6 +21,7 @@ import java.util.stream.Stream;
  * @param backupStatuses the schedules and last results of backups, by {@link BackupStatus#key}
  * @param acceptedCommands the latest deploys and removals, by {@link AcceptedCommand#key}
  * @param replicaFiles where replicas have written files that no volume record accounts for, by {@link ReplicaFiles#key}
+ * @param deployRecords how stacks are deployed, by their names
  */
 public record ClusterState(
         Revision revision,
@@ -45,7 +46,8 @@ public record ClusterState(
         Table<String, BackupStatus> backupStatuses,
         Table<ServiceId, FormerVirtualIps> formerVirtualIps,
         Table<String, AcceptedCommand> acceptedCommands,
-        Table<String, ReplicaFiles> replicaFiles) {
+        Table<String, ReplicaFiles> replicaFiles,
+        Table<String, DeployRecord> deployRecords) {
 
     public ClusterState {
         networks = networks.indexed(NetworkIndex.NETWORKS);
@@ -68,6 +70,7 @@ public record ClusterState(
             Table.empty(),
             RequestResults.NONE,
             Optional.empty(),
+            Table.empty(),
             Table.empty(),
             Table.empty(),
             Table.empty(),
@@ -161,6 +164,10 @@ public record ClusterState(
                 copy.volumes(volumes.without(name)).build();
             case Change.PutReplicaFiles(var files) ->
                 copy.replicaFiles(replicaFiles.with(files.key(), files)).build();
+            case Change.PutDeployRecord(var record) ->
+                copy.deployRecords(deployRecords.with(record.stack(), record)).build();
+            case Change.RemoveDeployRecord(var stack) ->
+                copy.deployRecords(deployRecords.without(stack)).build();
             case Change.RemoveReplicaFiles(var key) ->
                 copy.replicaFiles(replicaFiles.without(key)).build();
             case Change.PutImage(var image) ->
@@ -208,6 +215,7 @@ public record ClusterState(
                         quarantines.values().map(Change.PutQuarantine::new),
                         volumes.values().map(Change.PutVolume::new),
                         replicaFiles.values().map(Change.PutReplicaFiles::new),
+                        deployRecords.values().map(Change.PutDeployRecord::new),
                         images.values().map(Change.PutImage::new),
                         webhooks.values().map(Change.PutWebhook::new),
                         backupRepositories.values().map(Change.PutBackupRepository::new),

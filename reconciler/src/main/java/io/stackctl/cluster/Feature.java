@@ -6,7 +6,10 @@ public enum Feature {
     KEPT_CONTAINERS(15),
 
     /** Nodes report which mounts their tasks have not written, and the cluster remembers where replicas have files. */
-    OBSERVED_STORAGE(15);
+    OBSERVED_STORAGE(15),
+
+    /** The cluster remembers the files of each stack, and the differences between its deploys that were accepted. */
+    DEPLOY_RECORDS(15);
 
     /** The format of 2.0.0, the oldest release whose daemons and CLIs work with this one. Data of every earlier format still opens. */
     public static final int MINIMUM_FORMAT = 14;

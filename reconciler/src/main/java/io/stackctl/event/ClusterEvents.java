@@ -128,6 +128,8 @@ public final class ClusterEvents {
                     Change.RemoveBackupStatus _,
                     Change.PutReplicaFiles _,
                     Change.RemoveReplicaFiles _,
+                    Change.PutDeployRecord _,
+                    Change.RemoveDeployRecord _,
                     Change.PutAcceptedCommand _,
                     Change.RemoveAcceptedCommand _,
                     Change.PutFormerVirtualIps _,

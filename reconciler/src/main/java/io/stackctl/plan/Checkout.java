@@ -29,8 +29,17 @@ public record Checkout(List<String> remotes, List<String> knownCommits) {
 
     /** Whether this is a clone or a fork of the repository. */
     boolean isOf(SourceRepository repository) {
-        return repository.commit().filter(knownCommits::contains).isPresent()
-                || !remotesOtherThan(repository.remotes()).equals(remotes);
+        return repository.commit().filter(knownCommits::contains).isPresent() || isKnownAs(repository.remotes());
+    }
+
+    /** Whether the names are known to be those of this clone's repository. */
+    public boolean isKnownAs(List<String> names) {
+        return !remotesOtherThan(names).equals(remotes);
+    }
+
+    /** Whether they are known to be those of another. */
+    public boolean isOtherThan(List<String> names) {
+        return !remotes.isEmpty() && !names.isEmpty() && !isKnownAs(names);
     }
 
     /** The remotes that are no spelling of any of the names. */

@@ -4,6 +4,7 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.reason.RevisionOrigin;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Finds the hazards of a deploy, or of a change to one service. A rollback has none of these, only those of
@@ -34,9 +35,12 @@ final class Hazards {
         hazards.addAll(PlainTextHazards.ofNewNetworks(draft.state(), draft.changes, after));
         hazards.addAll(FirewallHazards.of(draft));
         hazards.addAll(StoppedServices.hazards(draft));
-        hazards.addAll(RepositoryTakeovers.hazards(draft));
+        List<Hazard> takeovers = Stream.concat(
+                        RepositoryTakeovers.hazards(draft).stream(), DeployRecords.takeovers(draft).stream())
+                .toList();
+        hazards.addAll(takeovers);
         if (!goesBack) {
-            hazards.addAll(InputHazards.of(draft));
+            hazards.addAll(InputHazards.of(draft, !takeovers.isEmpty()));
             hazards.addAll(BackupHazards.of(draft));
         }
         return hazards.stream().distinct().toList();

@@ -39,8 +39,6 @@ final class InputRecords {
     /** A deploy that lacks a variable reports its settings itself, so they are not stored. */
     private static List<DeployInput> stored(List<DeployInput> inputs) {
         return inputs.stream()
-                .filter(input -> input.kind() != DeployInput.Kind.MAIN_FILE
-                        || !input.settings().isEmpty())
                 .map(input ->
                         input.kind().isVariable() ? new DeployInput(input.kind(), input.name(), List.of()) : input)
                 .toList();

@@ -1,6 +1,7 @@
 package io.stackctl.plan;
 
 import io.stackctl.cluster.Change;
+import io.stackctl.cluster.DeployInput;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.StopCause;
@@ -8,8 +9,9 @@ import io.stackctl.cluster.reason.RolloutCause;
 import io.stackctl.release.RunTemplates;
 import java.time.Instant;
 import java.util.List;
+import java.util.SortedMap;
 
-/** Stops the scheduled jobs that left the compose files, so that a renamed job does not run under both names. */
+/** Stops the scheduled jobs that left the compose files that deployed them, so that a renamed job does not run under both names. */
 final class LeftSchedules {
     private LeftSchedules() {}
 
@@ -24,8 +26,34 @@ final class LeftSchedules {
                         && !draft.skipped().contains(live)
                         && draft.spec().services().stream()
                                 .noneMatch(spec -> spec.name().equals(live.name()))
-                        && !RepositoryTakeovers.belongsToAnother(draft, live))
+                        && !RepositoryTakeovers.belongsToAnother(draft, live)
+                        && readsFileOf(draft, live))
                 .toList();
+    }
+
+    /** Whether the deploy reads the file that defined the service, or one that has taken its place. */
+    private static boolean readsFileOf(PlanDraft draft, Service live) {
+        ReportedInputs reported = draft.options().inputs();
+        if (reported.supplied().isEmpty() || draft.options().prune()) {
+            return true;
+        }
+        SortedMap<String, List<DeployInput>> records =
+                draft.revision().orElseThrow().inputs();
+        DeployInput file = InputChanges.definition(records.getOrDefault(draft.shortName(live.name()), List.of()))
+                .orElse(null);
+        if (file == null) {
+            // 2.0.0 did not record a single file. The job must still not run beside one that may be its new name.
+            return draft.spec().services().stream()
+                    .anyMatch(spec -> spec.schedule().isPresent()
+                            && draft.liveService(spec.name()).isEmpty());
+        }
+        return reported.supplied().values().stream()
+                        .flatMap(List::stream)
+                        .anyMatch(
+                                read -> read.kind().isComposeFile() && InputChanges.isSameSource(reported, file, read))
+                || reported.supplied().keySet().stream()
+                        .flatMap(name -> InputChanges.definition(records.getOrDefault(name, List.of())).stream())
+                        .anyMatch(file::isSameAs);
     }
 
     static Change stop(Service live, long revision, Instant now) {

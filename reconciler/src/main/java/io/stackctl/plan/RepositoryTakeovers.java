@@ -12,8 +12,10 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -110,25 +112,35 @@ final class RepositoryTakeovers {
         var affected = new TreeSet<String>();
         var theirs = new TreeSet<>(other.services());
         liveServices()
-                .filter(live -> theirs.contains(live.name()) && isAffected(live))
+                .filter(live -> theirs.contains(live.name()) && isAffected(live.name()))
                 .forEach(live -> affected.add(live.name()));
         if (affected.isEmpty()) {
             return Optional.empty();
         }
         String name = other.remotes().getFirst();
         return Optional.of(
-                new Hazard(
-                        Hazard.Kind.TAKEOVER,
-                        name,
-                        "the repository " + checkout.remotes().getFirst() + " would take over "
-                                + VolumeWarnings.formatNames(affected) + ", which the repository " + name + " deployed",
-                        List.of(
-                                "To keep both, deploy to a stack of another name; a project sets it with `name:` in its file")));
+                hazard(name, "the repository " + checkout.remotes().getFirst(), affected, "the repository " + name));
     }
 
-    private boolean isAffected(Service live) {
+    static Hazard hazard(String subject, String deployer, SortedSet<String> services, String owner) {
+        return new Hazard(
+                Hazard.Kind.TAKEOVER,
+                subject,
+                deployer + " would take over " + VolumeWarnings.formatNames(services) + ", which " + owner
+                        + " deployed",
+                List.of("To keep both, deploy to a stack of another name; a project sets it with `name:` in its file"));
+    }
+
+    /** Those of the named services that the deploy changes or takes for its own, even if they have been removed. */
+    static SortedSet<String> affected(PlanDraft draft, List<String> services) {
+        return services.stream()
+                .filter(new RepositoryTakeovers(draft)::isAffected)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private boolean isAffected(String service) {
         // A new service would treat the live one as its own.
-        return changed.contains(live.name()) || (addsService && inFile.contains(live.name()));
+        return changed.contains(service) || (addsService && inFile.contains(service));
     }
 
     /** Another repository loses its services only through a hazard, which someone must accept. */

@@ -97,7 +97,7 @@ public final class StackPlanner {
                     Drifts.of(draft),
                     new PlacementPreview(List.of(), List.of(), placement.volumes()),
                     warnings(draft, after),
-                    finish(draft, withoutNewRevision(draft, applies), applies),
+                    finish(draft, withoutNewRevision(draft, applies), List.of(), applies),
                     List.of(),
                     List.of(),
                     List.of());
@@ -107,6 +107,8 @@ public final class StackPlanner {
         Stack stack = stack(draft, revision);
         var changes = preDeploys.changes(stack);
         List<PlanStep> steps = Previews.steps(draft, after);
+        List<Hazard> hazards = Stream.concat(Hazards.of(draft, after).stream(), preDeploys.hazards().stream())
+                .toList();
         return new StackPlan(
                 draft.spec().name(),
                 PlanId.of(draft),
@@ -117,17 +119,21 @@ public final class StackPlanner {
                 placement,
                 Stream.concat(warnings(draft, after).stream(), preDeploys.warnings.stream())
                         .toList(),
-                finish(draft, changes, applies),
+                finish(draft, changes, hazards, applies),
                 DataLosses.of(draft),
-                Stream.concat(Hazards.of(draft, after).stream(), preDeploys.hazards().stream())
-                        .toList(),
+                hazards,
                 FailureAction.of(draft, new Release(after, stack, revision)));
     }
 
     /** Adds the changes that are no part of a preview, because they change no service. */
-    private static List<Change> finish(PlanDraft draft, List<Change> changes, boolean applies) {
+    private static List<Change> finish(PlanDraft draft, List<Change> changes, List<Hazard> hazards, boolean applies) {
         List<Change> all = withoutRollbackStatus(draft, changes, applies);
-        return applies ? RepositoryTakeovers.recordedIn(Revisions.recordLimit(all, draft), draft) : all;
+        return applies
+                ? Stream.concat(
+                                RepositoryTakeovers.recordedIn(Revisions.recordLimit(all, draft), draft).stream(),
+                                DeployRecords.afterDeploy(draft, hazards).stream())
+                        .toList()
+                : all;
     }
 
     /** As in swarm mode, a service that already matches the file no longer reports its last rollback. */

@@ -93,6 +93,7 @@ public final class StackRemoval {
 
     private Outcome plan(Instant now) {
         changes.add(new Change.PutStack(stack.markedForRemoval()));
+        changes.addAll(DeployRecords.afterRemoval(state, stack, now));
         Owners.members(state, stack).forEach(service -> remove(service, now));
         Owners.networks(state).filter(network -> isOwned(network.stack())).forEach(this::remove);
         removeContents(ObjectKind.SECRET);

@@ -113,6 +113,8 @@ final class Edits {
                     Change.RemoveBackupRepository _,
                     Change.PutBackupStatus _,
                     Change.RemoveBackupStatus _,
+                    Change.PutDeployRecord _,
+                    Change.RemoveDeployRecord _,
                     Change.PutAcceptedCommand _,
                     Change.RemoveAcceptedCommand _,
                     Change.NoteUse _ ->

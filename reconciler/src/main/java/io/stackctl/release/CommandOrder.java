@@ -57,7 +57,10 @@ public final class CommandOrder {
 
     /** Whether the change only serves this order, and so is nothing that a user has changed. */
     public static boolean isBookkeeping(Change change) {
-        return change instanceof Change.PutAcceptedCommand || change instanceof Change.RemoveAcceptedCommand;
+        return change instanceof Change.PutAcceptedCommand
+                || change instanceof Change.RemoveAcceptedCommand
+                || change instanceof Change.PutDeployRecord
+                || change instanceof Change.RemoveDeployRecord;
     }
 
     private static boolean replaces(AcceptedCommand command, AcceptedCommand other) {

@@ -21,11 +21,15 @@ public final class Passwords {
 
     /** The password in a variable; empty if it holds none. */
     public static Optional<String> in(String name, String value) {
-        if (name.toUpperCase(Locale.ROOT).contains("PASSW")) {
+        if (isNamedLikeOne(name)) {
             return Optional.of(value).filter(text -> !text.isEmpty());
         }
         Matcher url = IN_URL.matcher(value);
         return url.find() ? Optional.of(url.group(1)) : Optional.empty();
+    }
+
+    public static boolean isNamedLikeOne(String variable) {
+        return variable.toUpperCase(Locale.ROOT).contains("PASSW");
     }
 
     /** The variables in which {@code later} has another password than {@code earlier}, with their later values. */

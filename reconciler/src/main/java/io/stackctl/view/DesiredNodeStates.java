@@ -202,6 +202,8 @@ public record DesiredNodeStates(
                         Change.RemoveBackupStatus _,
                         Change.PutReplicaFiles _,
                         Change.RemoveReplicaFiles _,
+                        Change.PutDeployRecord _,
+                        Change.RemoveDeployRecord _,
                         Change.PutAcceptedCommand _,
                         Change.RemoveAcceptedCommand _,
                         Change.PutFormerVirtualIps _,

@@ -48,7 +48,7 @@ class DocumentedCommandsTest {
             strings = {
                 "stackctl node list-all",
                 "stackctl volume move shop_data",
-                "stackctl deploy -c shop.yml",
+                "stackctl deploy --project=false -c shop.yml",
                 "m1$ stackctl deploy -c shop.yml \\\n  --timeout soon shop",
                 "stackctl deploy -c shop.yml --resolve-image sometimes shop",
                 "stackctl deploy -c shop.yml --report xml=out.xml shop",

@@ -114,9 +114,11 @@ final class DeployedShop implements AutoCloseable {
     void forgetInputs() throws InterruptedException {
         awaitSettled();
         Stack stack = stack();
-        cluster.commitElsewhere(new Change.PutStack(stack.withRevisions(stack.revisions().stream()
-                .map(revision -> revision.withInputs(new TreeMap<>()))
-                .toList())));
+        cluster.commitElsewhere(
+                new Change.RemoveDeployRecord(name),
+                new Change.PutStack(stack.withRevisions(stack.revisions().stream()
+                        .map(revision -> revision.withInputs(new TreeMap<>()))
+                        .toList())));
         Await.until(
                 "the record is gone",
                 Duration.ofMinutes(1),

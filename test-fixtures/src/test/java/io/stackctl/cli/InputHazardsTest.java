@@ -10,6 +10,7 @@ import io.grpc.ForwardingClientCall;
 import io.grpc.MethodDescriptor;
 import io.stackctl.cluster.DeployInput;
 import io.stackctl.cluster.Limits;
+import io.stackctl.cluster.Service;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.reason.RevisionOrigin;
 import io.stackctl.fixtures.Await;
@@ -23,7 +24,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -197,9 +197,12 @@ class InputHazardsTest {
                     Files.delete(directory.resolve("production.env"));
                     Path override = shop.write("live.yml", PRODUCTION.replace("production", "live"));
                     Path variables = shop.write("live.env", "REGION=us\nDSN=other\n");
-                    shop.passes(files("@live.yml", "@live.env"));
+                    shop.refusesUntilAccepted(
+                            files("@live.yml", "@live.env"), "input:production.yml", "input:production.env");
                     Files.delete(override);
                     Files.delete(variables);
+                    nextRelease();
+                    shop.refusesUntilAccepted(usual(), "input:live.yml", "input:live.env");
                 },
                 () -> {
                     shop.write(
@@ -211,6 +214,8 @@ class InputHazardsTest {
                     shop.variables.putAll(Map.of("REGION", "us", "DSN", "other"));
                     shop.passes(files("@production.yml", ""));
                     shop.variables.keySet().removeAll(List.of("REGION", "DSN"));
+                    nextRelease();
+                    shop.refusesUntilAccepted(usual(), "input:production.env");
                 },
                 () -> {
                     for (String release : List.of("tmp.Ab3dEfGhIj", "tmp.Zy9xWvUtSr")) {
@@ -251,21 +256,124 @@ class InputHazardsTest {
     }
 
     @Test
-    void theFirstFileMayBeAnotherButNotBeLeftOutBelowItsOverride() throws IOException {
+    void anotherFirstFileIsRefusedOnceInEachDirection() throws IOException {
         writeServices();
         shop.write("next.yml", "services: {web: {image: 'app:2', environment: {LOGIN: required}, " + FAST + "}}");
         shop.write("production.yml", "services: {web: {image: 'app:3'}}");
         shop.passes("-c @web.yml");
-        shop.passes("-c @next.yml");
-        shop.passes("-c @web.yml -c @production.yml");
+
+        shop.refusesUntilAccepted("-c @next.yml", "input:web.yml");
+        shop.refusesUntilAccepted("-c @web.yml -c @production.yml", "input:next.yml");
         shop.passes("-c @next.yml -c @production.yml");
         shop.refusesUntilAccepted("-c @production.yml", "input:next.yml");
+    }
 
-        shop.passes("-c @next.yml -c @production.yml");
+    @Test
+    void aFileOfTheSameNameInAnotherDirectoryIsAnotherFile() throws IOException {
+        Files.createDirectory(directory.resolve(".git"));
+        for (String stage : List.of("production", "staging")) {
+            Files.createDirectory(directory.resolve(stage));
+            shop.write(
+                    stage + "/stack.yml",
+                    "services: {web: {image: 'app:1', environment: {MODE: " + stage + "}, " + FAST + "}}");
+        }
+        shop.passes("-c @production/stack.yml");
+
+        shop.refuses("-c @staging/stack.yml", "input:production/stack.yml");
+    }
+
+    @Test
+    void anotherOrderOfFilesIsRefused() throws IOException {
         shop.write(
-                "production.yml",
-                Files.readString(directory.resolve("next.yml")).replace("app:2", "app:4"));
-        shop.passes("-c @production.yml");
+                "web.yml", "services: {web: {image: 'app:1', environment: {MODE: base, DB: '${DB}'}, " + FAST + "}}");
+        shop.write("common.yml", PRODUCTION.replace("production", "common"));
+        shop.write("production.yml", PRODUCTION);
+        shop.write("common.env", "DB=common\n");
+        shop.write("production.env", "DB=production\n");
+        String variables = " --env-file @common.env --env-file @production.env";
+        String files = "-c @web.yml -c @common.yml -c @production.yml";
+        shop.passes(files + variables);
+
+        shop.refuses("-c @web.yml -c @production.yml -c @common.yml" + variables, "input:production.yml");
+        shop.refuses("-c @production.yml -c @common.yml -c @web.yml" + variables, "input:web.yml");
+        shop.refusesUntilAccepted(files + " --env-file @production.env --env-file @common.env", "input:production.env");
+    }
+
+    @Test
+    void generatedFilesMayChangeTheirNames() throws IOException {
+        String previous = "";
+        for (String build : List.of("7", "12", "Xy3kQ")) {
+            if (!previous.isEmpty()) {
+                Files.delete(directory.resolve("stack-" + previous + ".yml"));
+                Files.delete(directory.resolve("build-" + previous + ".env"));
+            }
+            shop.write(
+                    "stack-" + build + ".yml",
+                    "services: {web: {image: 'app:1', environment: {A: '" + build + "', B: '${B}'}, " + FAST + "}}");
+            shop.write("build-" + build + ".env", "B=" + build);
+            shop.passes("-c @stack-" + build + ".yml --env-file @build-" + build + ".env");
+            previous = build;
+        }
+
+        shop.write("build-2.env", "B=other");
+        shop.refuses("-c @stack-Xy3kQ.yml --env-file @build-2.env", "input:build-Xy3kQ.env");
+    }
+
+    @Test
+    void aVariableWithADefaultBecomesOptionalUnlessItHoldsAPassword() throws IOException {
+        shop.write(
+                "web.yml",
+                "services: {web: {image: 'app:1', environment: {JOB: '${JOB:-}', URL: 'db://app:${PW:-dev}@db', KEY: '${KEY}'}, "
+                        + FAST + "}}");
+        for (String name : List.of("JOB", "PW", "KEY")) {
+            for (int round = 0; round < 2; round++) {
+                shop.variables.putAll(Map.of("JOB", "1", "PW", "hunter2", "KEY", "k"));
+                shop.passes("-c @web.yml");
+                shop.variables.remove(name);
+                if (round == 1 && name.equals("JOB")) {
+                    shop.passes("-c @web.yml");
+                } else {
+                    shop.refusesUntilAccepted("-c @web.yml", "empty:" + name);
+                }
+            }
+        }
+    }
+
+    @Test
+    void onlyAVariableThatAServiceGainsMustBeDefined() throws IOException {
+        String file = "services: {web: {image: 'app:${TAG}${SUFFIX}', environment: [%s], " + FAST + "}%s}";
+        shop.write("web.yml", file.formatted("A=1", ""));
+        shop.variables.put("TAG", "1");
+        shop.passes("-c @web.yml");
+        shop.variables.putAll(Map.of("TAG", "2", "BLANK", ""));
+        shop.write(
+                "web.yml",
+                file.formatted(
+                        "BARE, 'B=${OPTIONAL:-}', 'C=${BLANK}'",
+                        ", added: {image: 'app:1', environment: ['D=${OTHER}']}"));
+        shop.passes("-c @web.yml");
+
+        shop.write("web.yml", file.formatted("'TOKEN=${ADMIN_TOKEN}'", ""));
+        shop.refusesUntilAccepted("-c @web.yml", "empty:ADMIN_TOKEN");
+    }
+
+    @Test
+    void aScheduleStopsOnlyIfItLeavesTheFileThatDeployedIt() throws IOException {
+        writeServices();
+        String job = "services: {%s: {image: 'app:1', x-schedule: '@daily', deploy: {mode: replicated-job}}}";
+        shop.write("backup.yml", job.formatted("backup"));
+        shop.passes("-c @web.yml");
+        shop.passes("-c @backup.yml");
+        shop.variables.put("TAG", "2");
+
+        shop.passes("-c @web.yml");
+        assertThat(shop.cluster.state().services().values()).noneMatch(Service::stopped);
+
+        shop.write("backup.yml", job.formatted("dump"));
+        shop.passes("-c @backup.yml");
+        assertThat(shop.cluster.state().services().values().filter(Service::stopped))
+                .extracting(Service::name)
+                .containsExactly("shop_backup");
     }
 
     @Test
@@ -378,7 +486,9 @@ class InputHazardsTest {
         shop.awaitSettled();
 
         assertThat(shop.run("rollback").code()).isZero();
-        assertThat(shop.revision().inputs().get("web")).isEmpty();
+        assertThat(shop.revision().inputs().get("web"))
+                .extracting(DeployInput::name)
+                .containsExactly("web.yml");
         assertThat(shop.run("rollback --to 2").code()).isZero();
         shop.refuses("-c @web.yml", "input:production.yml");
     }
@@ -419,27 +529,9 @@ class InputHazardsTest {
         shop.passes("-c @web.yml");
     }
 
-    /** Files are found in the working directory, which only a new process can choose. */
     @Test
     void anOverrideThatNobodyNamedIsRefusedOnlyIfItIsNew() throws Exception {
-        Path project = Files.createDirectory(directory.resolve("project"));
-        Path log = directory.resolve("log");
-        Process child = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:TieredStopAtLevel=1",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        FoundOverrides.class.getName())
-                .directory(project.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(log.toFile())
-                .start();
-        try {
-            assertThat(child.waitFor(3, TimeUnit.MINUTES)).isTrue();
-            assertThat(child.exitValue()).as(Files.readString(log)).isZero();
-        } finally {
-            child.destroyForcibly();
-        }
+        InDirectory.run(Files.createDirectory(directory.resolve("project")), FoundOverrides.class);
     }
 
     /** The body of {@link #anOverrideThatNobodyNamedIsRefusedOnlyIfItIsNew}. */
@@ -459,7 +551,13 @@ class InputHazardsTest {
                     shop.write(FILE, overrides.get(index / 2));
                     shop.name = "pipeline" + index;
                     release(shop, "--project -c compose.yml", index % 2 == 0);
-                    shop.refusesUntilAccepted("--project", "input:" + FILE);
+                    if (index % 2 == 0) {
+                        shop.passes("--project");
+                        assertThat(shop.revision().inputs().get("web"))
+                                .noneMatch(input -> input.name().equals(FILE));
+                    } else {
+                        shop.refusesUntilAccepted("--project", "input:" + FILE);
+                    }
 
                     shop.name = "laptop" + index;
                     release(shop, "--project", index % 2 == 0);

@@ -74,7 +74,7 @@ class RememberedProjectTest {
         good(run("deploy", "--detach", "--resolve-image", "never"));
         good(run("up", "-d", "--timeout", "10s", "--resolve-image", "never", "site"));
         assertThat(run("up", "-d", "web").err()).contains("--service web");
-        assertThat(run("deploy", "-c", file()).code()).isNotZero();
+        good(run("deploy", "--detach", "--resolve-image", "never", "-c", file()));
         assertThat(stack().revisions()).hasSize(1);
     }
 

@@ -67,7 +67,7 @@ class RenamedProjectTest {
     }
 
     @Test
-    void aRenamedCloneStopsAPersonButNotAScriptsPreview() throws Exception {
+    void aRenamedCloneMustNameItsStack() throws Exception {
         Path shop = Files.createDirectory(root.resolve("shop"));
         String script = "git init -q && git remote add origin https://example.com/team/shop.git";
         assertThat(new ProcessBuilder("sh", "-c", script)
@@ -78,10 +78,8 @@ class RenamedProjectTest {
         good(deploy("shop", WITH_DATA));
         rename("shop", "store");
 
-        assertThat(ProcessRun.interactively(cluster, Map.of(), line("store", WITH_DATA))
-                        .err())
-                .contains("name: shop");
-        good(deploy("store", WITH_DATA));
+        assertThat(deploy("store", WITH_DATA).err()).contains("name: shop", "COMPOSE_PROJECT_NAME=store");
+        good(deploy("store", WITH_DATA, "preview"));
     }
 
     private void rename(String from, String to) throws IOException {

@@ -116,7 +116,15 @@ class RepeatedDeployTest {
             supplied.put(service, present);
             missing.put(service, absent);
         }
-        var inputs = new ReportedInputs(supplied, missing, List.of(), false);
+        var inputs = new ReportedInputs(
+                supplied,
+                missing,
+                List.of(),
+                false,
+                List.of(),
+                ReportedInputs.AbsentVariables.NONE,
+                List.of(),
+                Optional.empty());
         return new DeployOptions(
                 false,
                 true,

@@ -90,6 +90,8 @@ public final class ChangeCodec {
             case Change.RemoveBackupStatus(var key) -> message.setRemoveBackupStatus(key);
             case Change.PutReplicaFiles(var files) -> message.setPutReplicaFiles(ReplicaFilesCodec.toMessage(files));
             case Change.RemoveReplicaFiles(var key) -> message.setRemoveReplicaFiles(key);
+            case Change.PutDeployRecord(var record) -> message.setPutDeployRecord(DeployRecordCodec.toMessage(record));
+            case Change.RemoveDeployRecord(var stack) -> message.setRemoveDeployRecord(stack);
             case Change.PutAcceptedCommand(var command) ->
                 message.setPutAcceptedCommand(CommandOrderCodec.toMessage(command));
             case Change.RemoveAcceptedCommand(var key) -> message.setRemoveAcceptedCommand(key);
@@ -148,6 +150,8 @@ public final class ChangeCodec {
             case REMOVE_BACKUP_STATUS -> new Change.RemoveBackupStatus(message.getRemoveBackupStatus());
             case PUT_REPLICA_FILES -> new Change.PutReplicaFiles(ReplicaFilesCodec.read(message.getPutReplicaFiles()));
             case REMOVE_REPLICA_FILES -> new Change.RemoveReplicaFiles(message.getRemoveReplicaFiles());
+            case PUT_DEPLOY_RECORD -> new Change.PutDeployRecord(DeployRecordCodec.read(message.getPutDeployRecord()));
+            case REMOVE_DEPLOY_RECORD -> new Change.RemoveDeployRecord(message.getRemoveDeployRecord());
             case PUT_ACCEPTED_COMMAND ->
                 new Change.PutAcceptedCommand(CommandOrderCodec.read(message.getPutAcceptedCommand()));
             case REMOVE_ACCEPTED_COMMAND -> new Change.RemoveAcceptedCommand(message.getRemoveAcceptedCommand());

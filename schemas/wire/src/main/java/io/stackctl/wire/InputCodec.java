@@ -17,12 +17,18 @@ public final class InputCodec {
     private InputCodec() {}
 
     public static ReportedInputsMessage toMessage(ReportedInputs inputs) {
-        return ReportedInputsMessage.newBuilder()
+        var message = ReportedInputsMessage.newBuilder()
                 .addAllSupplied(toMessages(inputs.supplied()))
                 .addAllMissing(toMessages(inputs.missing()))
                 .addAllExistingFiles(inputs.existingFiles())
                 .setOverrideLooksNew(inputs.overrideLooksNew())
-                .build();
+                .addAllTrackedFiles(inputs.trackedFiles())
+                .addAllDefaultedVariables(inputs.absent().defaulted())
+                .addAllUndefinedVariables(inputs.absent().undefined())
+                .addAllEmptiedVariables(inputs.absent().emptied())
+                .addAllOverridePorts(inputs.overridePorts());
+        inputs.source().map(DeployRecordCodec::toMessage).ifPresent(message::setSource);
+        return message.build();
     }
 
     public static ReportedInputs fromMessage(ReportedInputsMessage message) throws DecodeException {
@@ -32,7 +38,14 @@ public final class InputCodec {
                         read(inputs.getSuppliedList()),
                         read(inputs.getMissingList()),
                         inputs.getExistingFilesList(),
-                        inputs.getOverrideLooksNew()));
+                        inputs.getOverrideLooksNew(),
+                        inputs.getTrackedFilesList(),
+                        new ReportedInputs.AbsentVariables(
+                                inputs.getDefaultedVariablesList(),
+                                inputs.getUndefinedVariablesList(),
+                                inputs.getEmptiedVariablesList()),
+                        inputs.getOverridePortsList(),
+                        Decoding.when(inputs.hasSource(), inputs.getSource(), DeployRecordCodec::read)));
     }
 
     static List<ServiceInputsMessage> toMessages(SortedMap<String, List<DeployInput>> byService) {

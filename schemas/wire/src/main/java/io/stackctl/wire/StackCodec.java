@@ -63,7 +63,7 @@ public final class StackCodec {
         return message.build();
     }
 
-    private static SourceRepositoryMessage toMessage(SourceRepository repository) {
+    static SourceRepositoryMessage toMessage(SourceRepository repository) {
         var message = SourceRepositoryMessage.newBuilder()
                 .addAllRemotes(repository.remotes())
                 .addAllServices(repository.services());
@@ -71,7 +71,7 @@ public final class StackCodec {
         return message.build();
     }
 
-    private static SourceRepository read(SourceRepositoryMessage message) {
+    static SourceRepository read(SourceRepositoryMessage message) {
         return new SourceRepository(
                 message.getRemotesList(),
                 Decoding.when(message.hasCommit(), message.getCommit()),

@@ -21,6 +21,18 @@ public final class GitClone {
                 .filter(found -> !found.remotes.isEmpty());
     }
 
+    /** The directory's path in its work tree, with or without a remote; the empty string for the root. */
+    public static Optional<String> pathOf(Path directory) {
+        Path real = BindClassifier.realPath(directory);
+        return WorkTree.repositoryRoot(real).map(root -> root.relativize(real).toString());
+    }
+
+    /** Whether the file is in the index of its work tree. */
+    public static boolean tracks(Path file) {
+        Path directory = BindClassifier.realPath(file.resolveSibling(""));
+        return WorkTree.containing(directory).tracks(directory.resolve(String.valueOf(file.getFileName())));
+    }
+
     /** The remotes as {@code HOST/PATH}, without credentials. */
     public List<String> remotes() {
         return remotes;

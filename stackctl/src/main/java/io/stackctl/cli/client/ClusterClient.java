@@ -27,6 +27,8 @@ import io.stackctl.plan.RollbackOptions;
 import io.stackctl.release.RollbackIntent;
 import io.stackctl.release.RollbackPurpose;
 import io.stackctl.schedule.Capacity;
+import io.stackctl.view.RememberedDeploys;
+import io.stackctl.wire.DeployRecordCodec;
 import io.stackctl.wire.LockHolder;
 import io.stackctl.wire.TrustCodec;
 import io.stackctl.wire.proto.CommandStartMessage;
@@ -345,6 +347,14 @@ public final class ClusterClient implements AutoCloseable {
                         .setName(stack)
                         .setIncludeRemoving(includeRemoving)
                         .build());
+    }
+
+    public List<RememberedDeploys> rememberedDeploys() throws ClusterException, InterruptedException {
+        var request = ListStacksRequest.newBuilder().setRememberedDeploys(true).build();
+        return Calls.withRetries(
+                () -> control(Limits.CALL_TIMEOUT).listStacks(request).getRememberedDeploysList().stream()
+                        .map(DeployRecordCodec::fromMessage)
+                        .toList());
     }
 
     public List<Responses.StackSummary> stacks() throws ClusterException, InterruptedException {

@@ -150,6 +150,13 @@ final class ComposeInput {
         return chosenProjectName().or(() -> declaredProjectName(baseEnvironment));
     }
 
+    /** The name that a project in the working directory would have, if it has no file that Compose finds. */
+    String nameWithoutFiles() {
+        return chosenProjectName()
+                .orElseGet(() -> nameOfDirectory(
+                        String.valueOf(Path.of("").toAbsolutePath().getFileName())));
+    }
+
     Optional<String> chosenProjectName() {
         return baseEnvironment.get(PROJECT_NAME_VARIABLE).filter(name -> !name.isEmpty());
     }
@@ -218,6 +225,24 @@ final class ComposeInput {
     /** Returns the absolute paths of the env files that were read for interpolation. */
     List<String> envFilePaths() {
         return envFilePaths;
+    }
+
+    /** Whether those were named, and not found. */
+    boolean namesEnvFiles() {
+        return namesEnvFiles;
+    }
+
+    boolean isProject() {
+        return dialect == ComposeDialect.PROJECT;
+    }
+
+    Optional<Environment.Variable> variable(String name) {
+        return environment.variable(name);
+    }
+
+    /** The compose files that Compose would find without options; none if there are none. */
+    List<String> foundFiles() {
+        return fileNames;
     }
 
     /** In a project, COMPOSE_ENV_FILES is the default of {@code --env-file}. */

@@ -9,6 +9,7 @@ import io.stackctl.cluster.SourceRepository;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.plan.Checkout;
+import io.stackctl.view.RememberedDeploys;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,19 +22,27 @@ final class DeploySources {
     private DeploySources() {}
 
     /** {@code directory} is the absolute directory of the first compose file. */
-    static DeploySource find(SharedConnection connection, String stack, Path directory, boolean isProject)
+    static DeploySource find(
+            SharedConnection connection,
+            String stack,
+            Optional<RememberedDeploys> remembered,
+            Path directory,
+            boolean isProject)
             throws CommandException, ClusterException, InterruptedException {
         Optional<GitClone> clone = GitClone.containing(directory);
-        Checkout checkout = clone.isPresent() ? checkout(clone.get(), connection.client(), stack) : Checkout.NONE;
+        Checkout checkout =
+                clone.isPresent() ? checkout(clone.get(), connection.client(), stack, remembered) : Checkout.NONE;
         return isProject
                 ? new DeploySource(checkout, hostName(), directory.toString())
                 : new DeploySource(checkout, "", "");
     }
 
-    private static Checkout checkout(GitClone clone, ClusterClient client, String stack)
+    private static Checkout checkout(
+            GitClone clone, ClusterClient client, String stack, Optional<RememberedDeploys> remembered)
             throws ClusterException, InterruptedException {
-        List<String> known = client.stack(stack).stream()
-                .flatMap(DeploySources::deployedCommits)
+        List<String> known = Stream.concat(
+                        client.stack(stack).stream().flatMap(DeploySources::deployedCommits),
+                        remembered.stream().flatMap(record -> record.commits().stream()))
                 .distinct()
                 .filter(clone::hasCommit)
                 .toList();

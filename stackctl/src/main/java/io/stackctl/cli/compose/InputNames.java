@@ -1,11 +1,13 @@
 package io.stackctl.cli.compose;
 
+import io.stackctl.cli.binds.GitClone;
 import io.stackctl.compose.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -43,10 +45,46 @@ final class InputNames {
                 : name;
     }
 
+    /** The first file also shows its directory, because each environment may have one with the same file names. */
+    String ofMainFile(String path) {
+        String name = of(path);
+        return name.isEmpty()
+                ? ""
+                : directoryInRepository()
+                        .map(directory -> Path.of("/", directory, name).toString())
+                        .orElseGet(() -> root().relativize(absolute(path)).toString());
+    }
+
+    Optional<String> directoryInRepository() {
+        return GitClone.pathOf(project);
+    }
+
+    /** The name by which a later command finds the file again; empty if it is temporary, or outside the project. */
+    Optional<String> remembered(String path) {
+        return Optional.of(path)
+                .filter(_ -> !of(path).isEmpty())
+                .map(InputNames::absolute)
+                .filter(file -> file.startsWith(root()))
+                .map(file -> root().relativize(file).toString());
+    }
+
+    /** Files may lie beside the first one, or in the working directory above it. */
+    private Path root() {
+        return project.startsWith(absolute("")) ? absolute("") : project;
+    }
+
     /** {@code name} comes from the cluster, so it may be no valid path here. */
     boolean exists(String name) {
         try {
-            return !name.isEmpty() && java.nio.file.Files.exists(project.resolve(name));
+            Path base = !name.startsWith("/")
+                    ? project
+                    : project.resolve(
+                                    Path.of(directoryInRepository().orElse("")).relativize(Path.of("")))
+                            .normalize();
+            return !name.isEmpty()
+                    && Stream.of(base, root())
+                            .anyMatch(directory ->
+                                    java.nio.file.Files.exists(directory.resolve(name.replaceFirst("^/", ""))));
         } catch (InvalidPathException _) {
             return false;
         }

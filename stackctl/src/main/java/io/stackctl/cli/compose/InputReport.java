@@ -1,29 +1,39 @@
 package io.stackctl.cli.compose;
 
+import io.stackctl.cli.binds.GitClone;
 import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cluster.DeployInput;
 import io.stackctl.cluster.DeployInput.Kind;
+import io.stackctl.cluster.DeployRecord;
+import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
+import io.stackctl.compose.Environment;
 import io.stackctl.compose.InputTrace;
 import io.stackctl.plan.OverrideEvidence;
 import io.stackctl.plan.ReportedInputs;
+import io.stackctl.spec.PortSpec;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.StackSpec;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiPredicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Tells the manager which files and variables a deploy read, with the facts about them that only the client can know. */
@@ -36,6 +46,7 @@ public final class InputReport {
     private final InputNames names;
     private final SortedMap<String, List<DeployInput>> supplied = new TreeMap<>();
     private final SortedMap<String, List<DeployInput>> missing = new TreeMap<>();
+    private final SortedMap<String, Set<InputTrace.Fallback>> fallbacks = new TreeMap<>();
 
     /** {@code converted} is the whole stack as {@code files} define it, before the CLI adapts it to the cluster. */
     InputReport(CommandContext context, ComposeInput files, StackSpec converted) throws CommandException {
@@ -53,14 +64,7 @@ public final class InputReport {
     ReportedInputs complete(ClusterClient client, StackSpec stack) throws ClusterException, InterruptedException {
 
         stack.services().forEach(spec -> add(spec.name().substring(stack.name().length() + 1)));
-        // With a single file, nothing can have taken the place of another, so the history is not needed.
-        Optional<StackRevision> current =
-                composeFiles.size() == 1 && files.envFilePaths().isEmpty()
-                        ? Optional.empty()
-                        : client.stacks().stream()
-                                .filter(summary -> summary.stack().name().equals(stack.name()))
-                                .flatMap(summary -> summary.stack().current().stream())
-                                .findFirst();
+        Optional<StackRevision> current = client.stack(stack.name()).flatMap(Stack::current);
         boolean lacksRecords = current.filter(
                         revision -> !revision.inputs().keySet().containsAll(supplied.keySet()))
                 .isPresent();
@@ -70,7 +74,87 @@ public final class InputReport {
                 current.map(this::existingFiles).orElse(List.of()),
                 lacksRecords
                         && files.hasFoundOverride()
-                        && overrideLooksNew(PreparedDeploy.deployedServices(client, stack.name())));
+                        && overrideLooksNew(PreparedDeploy.deployedServices(client, stack.name())),
+                files.envFilePaths().stream()
+                        .filter(path ->
+                                !names.of(path).isEmpty() && current.isPresent() && GitClone.tracks(Path.of(path)))
+                        .map(names::of)
+                        .toList(),
+                absentVariables(),
+                current.isEmpty() ? overridePorts(stack) : List.of(),
+                Optional.of(source()));
+    }
+
+    /** What a first deploy has read, and which ports it opens to the network. Both can surprise if files were found and not named. */
+    String describeFirstDeploy(StackSpec stack) {
+        String read = Stream.concat(composeFiles.stream(), files.envFilePaths().stream())
+                .map(path -> names.remembered(path).orElse(path.equals("-") ? "standard input" : path))
+                .collect(Collectors.joining(", "));
+        List<String> ports = openPorts(stack);
+        return "New stack " + stack.name() + " reads " + read
+                + (ports.isEmpty() ? "" : "; it opens " + String.join(", ", ports) + " to the network");
+    }
+
+    private static List<String> openPorts(StackSpec stack) {
+        return stack.services().stream()
+                .flatMap(service -> service.ports().stream()
+                        .filter(port -> port.hostAddress()
+                                .filter(address -> !List.of("0.0.0.0", "::").contains(address))
+                                .isEmpty())
+                        .map(port ->
+                                port.published().map(number -> "port " + number).orElse("a free port")
+                                        + (port.protocol() == PortSpec.Protocol.TCP
+                                                ? ""
+                                                : "/" + port.protocol().name().toLowerCase(Locale.ROOT))
+                                        + " of "
+                                        + service.name().substring(stack.name().length() + 1)))
+                .distinct()
+                .toList();
+    }
+
+    /** If the first file is invalid without its override, that is no mere development setting. */
+    private List<String> overridePorts(StackSpec stack) {
+        List<String> ports = files.hasFoundOverride() ? openPorts(stack) : List.of();
+        return ports.isEmpty()
+                ? ports
+                : files.convertMainFile(stack.name())
+                        .map(InputReport::openPorts)
+                        .map(own -> ports.stream()
+                                .filter(port -> !own.contains(port))
+                                .toList())
+                        .orElse(List.of());
+    }
+
+    private DeployRecord.Source source() {
+        boolean lasts = names.remembered(composeFiles.getFirst()).isPresent();
+        return new DeployRecord.Source(
+                files.isProject(),
+                lasts ? remembered(composeFiles) : List.of(),
+                files.namesEnvFiles() ? remembered(files.envFilePaths()) : List.of(),
+                names.directoryInRepository().filter(_ -> lasts),
+                List.of(),
+                List.of());
+    }
+
+    private List<String> remembered(List<String> paths) {
+        return paths.stream().flatMap(path -> names.remembered(path).stream()).toList();
+    }
+
+    private ReportedInputs.AbsentVariables absentVariables() {
+        return new ReportedInputs.AbsentVariables(
+                absent((_, kinds) -> kinds.equals(Set.of(InputTrace.Fallback.DEFAULT))),
+                absent((name, kinds) -> kinds.contains(InputTrace.Fallback.NONE)
+                        && files.variable(name).isEmpty()),
+                absent((name, _) -> files.variable(name)
+                        .filter(variable -> variable.file().isEmpty())
+                        .isPresent()));
+    }
+
+    private List<String> absent(BiPredicate<String, Set<InputTrace.Fallback>> wanted) {
+        return fallbacks.entrySet().stream()
+                .filter(entry -> wanted.test(entry.getKey(), entry.getValue()))
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     /** Lists every file, even one that does not touch the service, so that an edit which does is no new input. */
@@ -78,13 +162,27 @@ public final class InputReport {
         var settings = new LinkedHashMap<InputTrace.Use, SortedSet<String>>();
         composeFiles.forEach(name -> settings.put(file(Kind.OVERRIDE, name), new TreeSet<>()));
         files.envFilePaths().forEach(path -> settings.put(file(Kind.ENV_FILE, path), new TreeSet<>()));
-        trace.of(service)
-                .forEach((setting, uses) -> uses.forEach(use -> {
-                    // The env file of an included project is named by a compose file, and so is not forgotten.
-                    if (use.kind() != Kind.ENV_FILE || settings.containsKey(use)) {
-                        settings.computeIfAbsent(use, _ -> new TreeSet<>()).add(setting);
-                    }
-                }));
+        trace.of(service).forEach((setting, uses) -> {
+            for (InputTrace.Use found : uses) {
+                var use = new InputTrace.Use(found.kind(), found.name(), found.supplied());
+                // The env file of an included project is named by a compose file, and so is not forgotten.
+                if (use.kind() != Kind.ENV_FILE || settings.containsKey(use)) {
+                    settings.computeIfAbsent(use, _ -> new TreeSet<>()).add(setting);
+                }
+                if (use.kind() == Kind.VARIABLE && use.supplied()) {
+                    files.variable(use.name())
+                            .flatMap(Environment.Variable::file)
+                            .map(path -> file(Kind.ENV_FILE, path))
+                            .filter(uses::contains)
+                            .map(settings::get)
+                            .ifPresent(determined -> determined.add(DeployInput.settingOf(use.name())));
+                } else if (use.kind() == Kind.VARIABLE) {
+                    fallbacks
+                            .computeIfAbsent(use.name(), _ -> EnumSet.noneOf(InputTrace.Fallback.class))
+                            .add(found.fallback());
+                }
+            }
+        });
         var present = new ArrayList<DeployInput>();
         var absent = new ArrayList<DeployInput>();
         settings.forEach((use, determined) -> (use.supplied() ? present : absent).add(input(use, determined)));
@@ -101,7 +199,9 @@ public final class InputReport {
         Kind kind = use.kind();
         if (use.equals(file(Kind.OVERRIDE, composeFiles.getFirst()))) {
             return new DeployInput(
-                    Kind.MAIN_FILE, names.of(use.name()), composeFiles.size() == 1 ? List.of() : List.copyOf(settings));
+                    Kind.MAIN_FILE,
+                    names.ofMainFile(use.name()),
+                    composeFiles.size() == 1 ? List.of() : List.copyOf(settings));
         }
         if (kind == Kind.OVERRIDE && files.hasFoundOverride()) {
             kind = Kind.FOUND_OVERRIDE;

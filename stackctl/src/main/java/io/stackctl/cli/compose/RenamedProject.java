@@ -1,10 +1,12 @@
 package io.stackctl.cli.compose;
 
+import io.stackctl.cli.binds.GitClone;
 import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.framework.CommandException;
+import io.stackctl.cluster.DeployRecord;
 import io.stackctl.mount.Mounts;
-import io.stackctl.report.ServiceState;
+import io.stackctl.plan.Checkout;
 import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.RunOnce;
@@ -12,6 +14,7 @@ import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.StackSpec;
 import io.stackctl.spec.project.ProjectLabels;
 import io.stackctl.template.TerminalText;
+import io.stackctl.view.RememberedDeploys;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
@@ -29,10 +32,18 @@ import java.util.stream.Stream;
  */
 record RenamedProject(StackSpec stack, Set<String> defined, Path directory) {
     /** Fails if the stack is new, and another stack with data seems to be this project under its former name. */
-    void refuse(ClusterClient client, boolean personPresent)
+    void refuse(ClusterClient client, List<RememberedDeploys> remembered, boolean personPresent)
             throws CommandException, ClusterException, InterruptedException {
-        if (stack.services().isEmpty() || client.stack(stack.name()).isPresent()) {
+        if (stack.services().isEmpty()
+                || remembered.stream().anyMatch(own -> own.stack().equals(stack.name()))
+                || client.stack(stack.name()).isPresent()) {
             return;
+        }
+        for (RememberedDeploys other : remembered) {
+            Optional<String> volume = volumeLeftBehind(other.stack(), other.volumes().stream());
+            if (volume.isPresent() && other.sources().stream().anyMatch(this::isThisProject)) {
+                throw refusal(other.stack(), volume.get());
+            }
         }
         var stacks = client.services(Optional.empty(), List.of()).services().stream()
                 .filter(service -> service.stackName().isPresent()
@@ -42,28 +53,40 @@ record RenamedProject(StackSpec stack, Set<String> defined, Path directory) {
                         service -> service.stackName().orElseThrow(), TreeMap::new, Collectors.toList()));
         for (var other : stacks.entrySet()) {
             String name = other.getKey();
-            Optional<String> volume = volumeLeftBehind(name, other.getValue());
+            Optional<String> volume = volumeLeftBehind(
+                    name, other.getValue().stream().flatMap(service -> writtenVolumes(service.spec())));
             if (volume.isPresent()
                     && other.getValue().stream()
                             .allMatch(service -> defined.contains(service.shortName())
                                     && hasMovedFrom(name, origin(service.spec()), personPresent))) {
-                throw CommandException.error("this project seems to be deployed as the stack " + name
-                        + ", but its directory now names it " + stack.name() + "; nothing was changed"
-                        + "\nA new stack would start without the data in " + TerminalText.singleLine(volume.get())
-                        + "\nTo keep the data, add to the compose file:  name: " + name
-                        + "\nFor a new stack, deploy once with COMPOSE_PROJECT_NAME=" + stack.name());
+                throw refusal(name, volume.get());
             }
         }
     }
 
+    private boolean isThisProject(DeployRecord.Source source) {
+        return source.project()
+                && source.directory().isPresent()
+                && source.directory().equals(GitClone.pathOf(directory))
+                && GitClone.containing(directory)
+                        .filter(clone -> new Checkout(clone.remotes(), List.of()).isKnownAs(source.remotes()))
+                        .isPresent();
+    }
+
+    private CommandException refusal(String name, String volume) {
+        return CommandException.error("this project seems to be deployed as the stack " + name
+                + ", but its directory now names it " + stack.name() + "; nothing was changed"
+                + "\nA new stack would start without the data in " + TerminalText.singleLine(volume)
+                + "\nTo keep the data, add to the compose file:  name: " + name
+                + "\nFor a new stack, deploy once with COMPOSE_PROJECT_NAME=" + stack.name());
+    }
+
     /** Returns a volume that is named after the other stack, that it writes, and that this stack would not mount. */
-    private Optional<String> volumeLeftBehind(String other, List<ServiceState> services) {
+    private Optional<String> volumeLeftBehind(String other, Stream<String> volumes) {
         Set<String> kept = stack.services().stream()
                 .flatMap(RenamedProject::writtenVolumes)
                 .collect(Collectors.toSet());
-        return services.stream()
-                .flatMap(service -> writtenVolumes(service.spec()))
-                .filter(name -> name.startsWith(other + "_") && !kept.contains(name))
+        return volumes.filter(name -> name.startsWith(other + "_") && !kept.contains(name))
                 .findFirst();
     }
 

@@ -18,11 +18,13 @@ import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.framework.StackNames;
 import io.stackctl.cli.registry.RegistryCredentials;
 import io.stackctl.cluster.Bytes;
+import io.stackctl.cluster.DeployRecord;
 import io.stackctl.cluster.Feature;
 import io.stackctl.compose.ComposeDialect;
 import io.stackctl.compose.model.ComposeFile;
 import io.stackctl.compose.model.Deploy;
 import io.stackctl.convert.FileContent;
+import io.stackctl.release.RunTemplates;
 import io.stackctl.report.ServiceState;
 import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.ConfigSpec;
@@ -33,15 +35,20 @@ import io.stackctl.spec.StackSpec;
 import io.stackctl.spec.archive.ArchiveConfigs;
 import io.stackctl.spec.project.ProjectLifecycle;
 import io.stackctl.spec.standby.StandbyLeases;
+import io.stackctl.template.TerminalText;
+import io.stackctl.view.RememberedDeploys;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -69,6 +76,11 @@ public final class StackInput {
 
     /** Whether the command takes its stack's name from the project. */
     private boolean usesProjectName;
+
+    /** What the cluster remembers of its stacks; null until it has been asked. */
+    private @Nullable List<RememberedDeploys> remembered;
+
+    private Optional<RememberedFiles> recalledFiles = Optional.empty();
 
     @Option(
             names = {"-V", "--renew-anon-volumes"},
@@ -129,41 +141,99 @@ public final class StackInput {
         return project.dialect() == ComposeDialect.PROJECT;
     }
 
-    /** Returns the project's name with {@code --project}, or if no files are named and the project here is deployed as one. */
+    /** Returns the project's name with {@code --project}, or if the stack of that name was deployed as a project, or from the files here. */
     public Optional<String> projectName(CommandContext context) throws CommandException {
         usesProjectName = true;
-        if (isProject()) {
-            return new ComposeInput(context, compose, ComposeDialect.PROJECT).projectName();
+        var local = new ComposeInput(context, compose, ComposeDialect.PROJECT);
+        if (isProject() && !local.foundFiles().isEmpty()) {
+            return local.projectName();
         }
-        if (project.isSet() || compose.hasFiles()) {
+        if (project.isSet() && compose.hasFiles()) {
             return Optional.empty();
         }
-        Optional<String> name = new ComposeInput(context, compose, ComposeDialect.PROJECT).readableProjectName();
+        Optional<String> name =
+                local.foundFiles().isEmpty() ? Optional.of(local.nameWithoutFiles()) : local.readableProjectName();
         try (var connection = new SharedConnection(context)) {
             if (name.isPresent()) {
-                recallProject(context, connection, name.get());
+                recall(context, connection, name.get());
             }
         } catch (ClusterException _) {
             // The usage error names --project, with which the command reports this failure.
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
-        return name.filter(_ -> isProject());
+        return name.filter(_ ->
+                recalledFiles.isPresent() || (isProject() && !local.foundFiles().isEmpty()));
     }
 
-    /**
-     * Unless {@code --project} has a value, enables it if the stack was deployed as a project. Without {@code -c}, the stack must
-     * be that of the project in this directory, because the argument of Compose's {@code up} is a service.
-     */
-    private void recallProject(CommandContext context, SharedConnection connection, String stack)
+    /** Whether {@code up NAME} may take the name for a stack's. In Compose it is a service's, so that meaning comes first. */
+    public boolean isDeployedFromHere(CommandContext context, SharedConnection connection, String stack)
             throws CommandException, ClusterException, InterruptedException {
-        if (project.isSet() || !(compose.hasFiles() || LocalProject.isNamed(context, new FileSelection(), stack))) {
+        if (!LocalProject.isOnlyService(context, new FileSelection(), stack)) {
+            recall(context, connection, stack);
+        }
+        return !selectsNothing();
+    }
+
+    /** Completes the command line from the stack's last deploy: its files if none are named, and whether it is a project. */
+    private void recall(CommandContext context, SharedConnection connection, String stack)
+            throws CommandException, ClusterException, InterruptedException {
+        if (remembered != null) {
             return;
         }
-        List<ServiceState> services = connection.client().services(Optional.of(stack), List.of()).services().stream()
+        remembered = connection.client().rememberedDeploys();
+        Optional<RememberedDeploys> own = rememberedOf(stack);
+        boolean recallsFiles = !compose.hasFiles() && own.isPresent();
+        boolean recallsProject =
+                !project.isSet() && (compose.hasFiles() || LocalProject.isNamed(context, new FileSelection(), stack));
+        if (!recallsFiles && !recallsProject) {
+            return;
+        }
+        List<ServiceState> services = liveServices(connection.client(), stack);
+        if (recallsFiles) {
+            boolean namesEnvFiles = !compose.envFiles().isEmpty()
+                    || !context.environment()
+                            .getOrDefault("COMPOSE_ENV_FILES", "")
+                            .isEmpty();
+            recalledFiles = RememberedFiles.find(
+                            context,
+                            own.get(),
+                            services.stream().map(ServiceState::shortName).toList(),
+                            namesEnvFiles,
+                            prune)
+                    .filter(files -> !project.isSet() || files.source().project() == isProject());
+        }
+        if (recalledFiles.isPresent()) {
+            recalledFiles.get().applyTo(compose);
+            project.set(recalledFiles.get().source().project());
+        } else if (recallsProject) {
+            project.set(
+                    services.isEmpty()
+                            ? own.stream()
+                                    .flatMap(record -> record.sources().stream())
+                                    .anyMatch(DeployRecord.Source::project)
+                            : isProject(context, stack, services));
+        }
+    }
+
+    static List<ServiceState> liveServices(ClusterClient client, String stack)
+            throws ClusterException, InterruptedException {
+        return client.services(Optional.of(stack), List.of()).services().stream()
                 .filter(service -> !service.service().removing()
-                        && RunOnce.source(service.spec()).isEmpty())
+                        && !service.service().preDeploy()
+                        && RunOnce.source(service.spec()).isEmpty()
+                        && !RunTemplates.isTemplate(service.spec()))
                 .toList();
+    }
+
+    private Optional<RememberedDeploys> rememberedOf(String stack) {
+        return Stream.ofNullable(remembered)
+                .flatMap(List::stream)
+                .filter(record -> record.stack().equals(stack))
+                .findFirst();
+    }
+
+    private boolean isProject(CommandContext context, String stack, List<ServiceState> services) {
         List<ServiceState> deciding = services;
         if (services.stream().map(ServiceInFile::isOfProject).distinct().count() > 1) {
             // Several repositories can deploy their own services into one stack, each in its own way.
@@ -172,7 +242,7 @@ public final class StackInput {
                     .filter(service -> names.contains(service.shortName()))
                     .toList();
         }
-        project.set((deciding.isEmpty() ? services : deciding).stream().anyMatch(ServiceInFile::isOfProject));
+        return (deciding.isEmpty() ? services : deciding).stream().anyMatch(ServiceInFile::isOfProject);
     }
 
     /** Reads and converts the compose files. Queries the cluster, but changes nothing. */
@@ -201,9 +271,13 @@ public final class StackInput {
         var resolve = resolveImage();
         Optional<ClusterException> unanswered = Optional.empty();
         try {
-            recallProject(context, connection, stack);
+            recall(context, connection, stack);
         } catch (ClusterException failure) {
             unanswered = Optional.of(failure);
+        }
+        recalledFiles.flatMap(files -> files.notice(stack)).ifPresent(context::printNotice);
+        if (selectsNothing() && unanswered.isPresent()) {
+            throw unanswered.get();
         }
         if (selectsNothing()) {
             throw CommandException.error(
@@ -253,7 +327,7 @@ public final class StackInput {
                     && files.chosenProjectName().isEmpty()
                     && files.isProjectNamed(stack)) {
                 new RenamedProject(wholeStack, defined, directory)
-                        .refuse(connection.client(), context.isPersonPresent());
+                        .refuse(connection.client(), Objects.requireNonNull(remembered), context.isPersonPresent());
             }
         }
 
@@ -275,7 +349,11 @@ public final class StackInput {
         var locations = new TreeMap<String, SourceLocation>();
         file.services().forEach((name, service) -> locations.put(name, DiagnosticAnnotations.location(service.span())));
         locations.keySet().removeIf(name -> skipped.contains(stack + "_" + name));
-        var source = DeploySources.find(connection, stack, directory, isProject());
+        var source = DeploySources.find(connection, stack, rememberedOf(stack), directory, isProject());
+        var inputs = new InputReport(context, files, converted.stack().orElseThrow());
+        if (rememberedOf(stack).isEmpty() && connection.client().stack(stack).isEmpty()) {
+            context.printNotice(TerminalText.singleLine(inputs.describeFirstDeploy(spec)));
+        }
         var request = new Requests.Deploy(
                 spec,
                 secrets,
@@ -307,7 +385,7 @@ public final class StackInput {
                 locations,
                 locator,
                 secretValues,
-                new InputReport(context, files, converted.stack().orElseThrow()));
+                inputs);
     }
 
     /** The argument of {@code docker compose up} is a service, so a service's name must not silently create a stack. */

@@ -367,7 +367,12 @@ public final class ControlService extends ControlGrpc.ControlImplBase {
 
     @Override
     public void listStacks(ListStacksRequest message, StreamObserver<ListStacksReply> observer) {
-        Replies.respond(observer, () -> listings().stacks());
+        Replies.respond(
+                observer,
+                () -> message.getRememberedDeploys()
+                        ? Listings.rememberedDeploys(
+                                publisher.state(), Principal.current().grant())
+                        : listings().stacks());
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.stackctl.node.control.api;
 
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Grant;
 import io.stackctl.cluster.Network;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
@@ -23,8 +24,10 @@ import io.stackctl.rollout.VirtualIps;
 import io.stackctl.schedule.Capacity;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.view.RememberedDeploys;
 import io.stackctl.view.StackPhase;
 import io.stackctl.volume.VolumeNames;
+import io.stackctl.wire.DeployRecordCodec;
 import io.stackctl.wire.Nanos;
 import io.stackctl.wire.NodeCodec;
 import io.stackctl.wire.Pairs;
@@ -72,6 +75,17 @@ public final class Listings {
     /** Creates listings that include the quarantines that the leader has not stored yet, or cannot store. */
     static Listings of(ClusterState state, Quarantines quarantines) {
         return new Listings(state, quarantines.forClients(state));
+    }
+
+    /** Takes the whole state, because a record lasts as long as volumes that a grant's part of the state may lack. */
+    static ListStacksReply rememberedDeploys(ClusterState state, Grant grant) {
+        var reply = ListStacksReply.newBuilder();
+        state.deployRecords()
+                .values()
+                .filter(record -> (grant.isAdmin() || grant.covers(record.stack())) && record.isInUse(state))
+                .forEach(record ->
+                        reply.addRememberedDeploys(DeployRecordCodec.toMessage(RememberedDeploys.of(state, record))));
+        return reply.build();
     }
 
     ListStacksReply stacks() {

@@ -265,7 +265,7 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand, G
     private PreparedDeploy prepare(SharedConnection connection, Requests.DeploySettings settings)
             throws CommandException, ClusterException, InterruptedException {
         try {
-            if (isUpWithoutFiles() && !input.projectName(context).equals(Optional.of(stack))) {
+            if (isUpWithoutFiles() && !input.isDeployedFromHere(context, connection, stack)) {
                 throw CommandException.error(
                         "specify a Compose file (with --compose-file), or use --project\n" + projectHint());
             }
