@@ -100,6 +100,10 @@ public final class StoredReference {
         return name.startsWith(PREFIX) && name.matches(".*:[0-9a-f]{64}");
     }
 
+    public String id() {
+        return id;
+    }
+
     public String engineName() {
         return PREFIX + repository + ":" + id;
     }

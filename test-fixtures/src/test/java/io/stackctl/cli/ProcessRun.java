@@ -69,6 +69,13 @@ public record ProcessRun(int code, String out, String err, List<Hazard> hazards)
         return run(cluster::channel, variables, new ByteArrayOutputStream(), Terminals.STDIN_AND_STDOUT, arguments);
     }
 
+    /** Like {@link #interactively}, with a person who types this text. */
+    static ProcessRun answering(
+            String input, ProcessCluster cluster, Map<String, String> variables, String... arguments) {
+        var in = new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8));
+        return run(cluster::channel, variables, in, new ByteArrayOutputStream(), Terminals.STDIN_AND_STDOUT, arguments);
+    }
+
     /** Runs the command with a client certificate that has this grant. */
     static ProcessRun as(Grant grant, ProcessCluster cluster, Map<String, String> variables, String... arguments) {
         Supplier<ManagedChannel> channels = () -> {

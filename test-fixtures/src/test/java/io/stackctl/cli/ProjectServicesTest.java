@@ -9,6 +9,7 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.StoredConfig;
 import io.stackctl.cluster.StoredSecret;
+import io.stackctl.compose.ShellWords;
 import io.stackctl.fixtures.Await;
 import io.stackctl.node.agent.ProcessCluster;
 import io.stackctl.node.control.request.Lookup;
@@ -203,7 +204,7 @@ class ProjectServicesTest {
     }
 
     @Test
-    void runWarnsOfAnotherTagAndItsAdviceRunsTheFileWithoutDeploying() throws IOException {
+    void runRefusesAnotherTagAndBothOfItsCommandsWork() throws IOException {
         write("services: {web: {<<: *app, environment: [V=$TAG], configs: [motd]}}\nconfigs: {motd: {content: hello}}");
         variables.put("TAG", "1");
         run(0, UP);
@@ -213,16 +214,51 @@ class ProjectServicesTest {
         String options = "run -d --env-file " + Files.writeString(directory.resolve("next"), "TAG=2\n") + " -c "
                 + variables.remove("COMPOSE_FILE");
 
-        assertThat(run(0, options + " --name old web migrate").err())
-                .contains("names app:2", "stackctl " + options + " --name old --build web COMMAND");
-        assertThat(container("old").image()).isEqualTo("app:1");
+        List<String> advice = advice(run(1, options + " --name old -e A=b web migrate --to it's"));
+        assertThat(advice).hasSize(2);
+        assertThat(services()).noneMatch(service -> service.startsWith("old"));
 
-        run(0, options + " --name new --build web migrate");
+        assertThat(paste(advice.getFirst()).err()).contains("WARNING", "names app:2", "--build shop_web COMMAND");
+        assertThat(container("old").image()).isEqualTo("app:1");
+        assertThat(container("old").command().environment()).contains("A=b");
+        assertThat(container("old").command().arguments()).containsExactly("migrate", "--to", "it's");
+
+        paste(advice.getLast().replace("--name old", "--name new"));
+        assertThat(container("new").command().arguments()).containsExactly("migrate", "--to", "it's");
         assertThat(container("new").image()).startsWith("app:2");
         assertThat(container("new").command().environment()).contains("V=2");
         assertThat(container("new").configs()).isEqualTo(container("shop_web").configs());
         assertThat(service("web").spec()).isEqualTo(before.spec());
         assertThat(history()).hasSize(1);
+    }
+
+    @Test
+    void theRefusalOfAnotherTagKeepsTheInputOfTheCommandAndNoPasswordInAPipeline() throws IOException {
+        write("services: {web: {<<: *app}}");
+        run(0, UP);
+        variables.put("TAG", "2");
+        assertThat(advice(ProcessRun.interactively(cluster, variables, "run", "web", "sh")))
+                .containsExactly("stackctl run --interactive shop_web sh", "stackctl run --build web sh");
+
+        variables.put("CI", "true");
+        assertThat(run(1, "run -d -e KEY=hunter2 web login hunter2").err())
+                .contains("names app:2", "shop_web COMMAND", "--build web COMMAND")
+                .doesNotContain("hunter2");
+    }
+
+    private static List<String> advice(ProcessRun refused) {
+        return refused.err()
+                .lines()
+                .filter(line -> line.contains("stackctl run"))
+                .map(line -> line.substring(line.indexOf("stackctl run")))
+                .toList();
+    }
+
+    private ProcessRun paste(String line) {
+        String[] words = ShellWords.split(line).orElseThrow().stream().skip(1).toArray(String[]::new);
+        var result = ProcessRun.with(cluster, variables, words);
+        assertThat(result.code()).as("%s: %s", line, result).isZero();
+        return result;
     }
 
     private static String withDatabase(String image, String rest) {

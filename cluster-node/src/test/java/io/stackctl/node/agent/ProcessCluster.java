@@ -1,14 +1,17 @@
 package io.stackctl.node.agent;
 
+import io.grpc.BindableService;
 import io.grpc.ClientInterceptor;
 import io.grpc.Context;
 import io.grpc.Contexts;
+import io.grpc.HandlerRegistry;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.Server;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
+import io.grpc.ServerMethodDefinition;
 import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.inprocess.InProcessServerBuilder;
 import io.stackctl.cluster.Change;
@@ -44,9 +47,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A single-node cluster in this process: a manager with an in-memory log and an agent on a fake engine, using the real
@@ -61,6 +67,7 @@ public final class ProcessCluster implements AutoCloseable {
     private final ControlPlane manager;
     private final WorkerFixture bench;
     private final ManagedChannel link = channel();
+    private final Map<String, ServerMethodDefinition<?, ?>> addedMethods = new ConcurrentHashMap<>();
     private final Server server;
     private final List<Server> clientServers = new ArrayList<>();
     private final Path directory;
@@ -85,6 +92,12 @@ public final class ProcessCluster implements AutoCloseable {
                 store, Peers.none(WorkerFixture.NODE), new ImageDigests(registry), Optional::empty, fatal::complete);
         var builder = InProcessServerBuilder.forName(name).intercept(Caller.local());
         manager.services().forEach(builder::addService);
+        builder.fallbackHandlerRegistry(new HandlerRegistry() {
+            @Override
+            public @Nullable ServerMethodDefinition<?, ?> lookupMethod(String method, @Nullable String authority) {
+                return addedMethods.get(method);
+            }
+        });
         server = builder.build().start();
         manager.start();
         manager.initializeCluster(
@@ -183,6 +196,13 @@ public final class ProcessCluster implements AutoCloseable {
     /** Simulates another manager committing the changes as the leader. */
     public void commitElsewhere(Change... changes) {
         new OtherLeader(store, manager).commit(changes);
+    }
+
+    /** Adds a service that the manager lacks here, such as that for stored images. */
+    public void serve(BindableService service) {
+        service.bindService()
+                .getMethods()
+                .forEach(method -> addedMethods.put(method.getMethodDescriptor().getFullMethodName(), method));
     }
 
     /** A new channel to the manager; the caller closes it. */

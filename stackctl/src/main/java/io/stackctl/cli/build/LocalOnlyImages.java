@@ -91,6 +91,11 @@ final class LocalOnlyImages {
         return neverInRegistry;
     }
 
+    /** The platforms of an image that {@link #unresolvable} has found. */
+    List<Platform> platformsOf(String image) {
+        return withDigest.getOrDefault(image, List.of());
+    }
+
     /** Whether {@link #unresolvable} can find anything. */
     boolean dependsOnRegistries() {
         return !withDigest.isEmpty();

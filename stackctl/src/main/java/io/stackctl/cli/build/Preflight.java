@@ -4,12 +4,17 @@ import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.Requests;
 import io.stackctl.cli.client.Responses;
 import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cluster.StackRevision;
+import io.stackctl.plan.Hazard;
+import io.stackctl.plan.HazardText;
 import io.stackctl.plan.ImageCatalog;
+import io.stackctl.plan.StackPlan;
 import io.stackctl.report.ServiceState;
 import io.stackctl.spec.Platform;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.StoredReference;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,11 +26,13 @@ final class Preflight {
 
     private final ClusterClient client;
     private final boolean deploying;
+    private final Optional<EarlyGate> gate;
     private boolean conclusive = true;
 
     /** If {@code deploying} is true, the managers also run the checks that they skip when they only compute a plan. */
-    Preflight(ClusterClient client, boolean deploying) {
+    Preflight(ClusterClient client, boolean deploying, Optional<EarlyGate> gate) {
         this.client = client;
+        this.gate = gate;
         this.deploying = deploying;
     }
 
@@ -57,7 +64,93 @@ final class Preflight {
         }
     }
 
-    /** Whether the result of {@link #checkBeforeBuilds} also holds for images that have changed. */
+    /** Returns the request with everything by which the managers judge its hazards. */
+    Requests.Deploy complete(Requests.Deploy request) throws CommandException, ClusterException, InterruptedException {
+        return gate.isPresent() ? gate.get().preparation().complete() : request;
+    }
+
+    /**
+     * Fails if the deploy has a hazard whether or not the pending images turn out to have changed. The refusal then lists
+     * the hazards of changed images too, so that one answer is enough.
+     *
+     * @param preview the result of {@link #checkBeforeBuilds}
+     * @param pushes whether an image goes to a registry. Only the push tells whether it has changed, and that moves a tag
+     *     which other deploys follow, so every image counts as changed
+     * @return the request with the tokens that a person has accepted
+     */
+    Requests.Deploy passBeforeBuilds(
+            Requests.Deploy request, Map<String, List<Platform>> pending, Responses.Preview preview, boolean pushes)
+            throws CommandException, ClusterException, InterruptedException {
+        if (gate.isEmpty()) {
+            return request;
+        }
+        // A push can create the tag that a lookup has missed.
+        boolean fails = conclusive && !pushes && preview.failure().isPresent();
+        List<Hazard> hazards = request.consent().unaccepted(preview.plan().hazards());
+        if (!fails && hazards.isEmpty()) {
+            return request;
+        }
+        Optional<StackPlan> unchanged =
+                pushes || pending.isEmpty() ? Optional.of(preview.plan()) : planIfUnchanged(request, pending);
+        if (unchanged.filter(gate.get().isSubmitted()).isPresent()) {
+            if (fails) {
+                preview.requireNoFailure();
+            }
+            if (!Collections.disjoint(
+                    HazardText.tokens(hazards),
+                    HazardText.tokens(unchanged.get().hazards()))) {
+                return gate.get().pass(request, preview.plan());
+            }
+        }
+        conclusive = false;
+        return request;
+    }
+
+    /** Empty if there is no such plan, as when only a new image makes the deploy possible. */
+    private Optional<StackPlan> planIfUnchanged(Requests.Deploy request, Map<String, List<Platform>> pending)
+            throws ClusterException, InterruptedException {
+        List<ServiceSpec> deployed = deployedServices(request);
+        var services = request.stack().services().stream()
+                .map(service -> Optional.ofNullable(
+                                pending.get(service.container().image()))
+                        .map(platforms -> withDeployedId(service, deployed)
+                                .orElseGet(() -> withAssumedImages(service, platforms, List.of())))
+                        .orElse(service))
+                .toList();
+        var assumed = preliminary(request.withStack(request.stack().withServices(services)));
+        try {
+            return Optional.of(client.revisions().checkDeploy(assumed).plan());
+        } catch (ClusterException _) {
+            return Optional.empty();
+        }
+    }
+
+    /** Keeps the name that the file gives the image, because another name is a change whatever the build gives. */
+    private static Optional<ServiceSpec> withDeployedId(ServiceSpec service, List<ServiceSpec> deployed) {
+        return deployed.stream()
+                .filter(live -> live.name().equals(service.name()))
+                .findFirst()
+                .flatMap(live -> StoredReference.parse(live.container().image())
+                        .flatMap(
+                                stored -> StoredReference.of(service.container().image(), stored.id()))
+                        .map(reference -> ImageCatalog.pinned(
+                                service, reference.text(), live.placement().imagePlatforms())));
+    }
+
+    /** Checks a request whose images are final, and returns it with the tokens that a person has accepted. */
+    Requests.Deploy passBeforeUploads(Requests.Deploy request)
+            throws CommandException, ClusterException, InterruptedException {
+        Optional<Responses.Preview> preview = check(request);
+        if (gate.isEmpty()
+                || preview.isEmpty()
+                || !gate.get().isSubmitted().test(preview.get().plan())) {
+            return request;
+        }
+        preview.get().requireNoFailure();
+        return gate.get().pass(request, preview.get().plan());
+    }
+
+    /** Whether the checks before the builds hold whatever images those give. */
     boolean isConclusive() {
         return conclusive;
     }
@@ -74,10 +167,13 @@ final class Preflight {
                         .map(platforms -> withAssumedImages(service, platforms, deployedServices))
                         .orElse(service))
                 .toList();
-        var assumed = request.withStack(request.stack().withServices(services));
+        return preliminary(request.withStack(request.stack().withServices(services)));
+    }
+
+    private static Requests.Deploy preliminary(Requests.Deploy assumed) {
         // If the request must match a reviewed plan, skip that comparison here: the plan names the real images, not the
         // assumed ones. A tag that cannot be resolved is no error yet, because the local engine may have the image.
-        return request.settings().needsFinalImages() ? assumed.forPreliminaryPlan() : assumed;
+        return assumed.settings().needsFinalImages() ? assumed.forPreliminaryPlan() : assumed;
     }
 
     private static ServiceSpec withAssumedImages(
@@ -98,7 +194,7 @@ final class Preflight {
      * Fails if the managers refuse the request. Returns empty for other failures; if they persist, the real deploy or
      * plan request reports them.
      */
-    Optional<Responses.Preview> check(Requests.Deploy request) throws ClusterException, InterruptedException {
+    private Optional<Responses.Preview> check(Requests.Deploy request) throws ClusterException, InterruptedException {
         // The other deploy can begin or finish its commands during the request, so ask both before and after.
         boolean waitedBefore = waitsForAnotherDeploy(request);
         try {

@@ -2,7 +2,6 @@ package io.stackctl.cli.build;
 
 import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.Requests;
-import io.stackctl.cli.client.Responses;
 import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
@@ -11,7 +10,6 @@ import io.stackctl.cli.image.LocalEngine;
 import io.stackctl.cli.image.NodePlatforms;
 import io.stackctl.cli.image.PushedImage;
 import io.stackctl.compose.model.ComposeFile;
-import io.stackctl.plan.StackPlan;
 import io.stackctl.spec.Platform;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.StackSpec;
@@ -64,9 +62,14 @@ public final class ProjectImages {
      *
      * @param wholeStack also has the services that the request skips, which may build images that it needs
      * @param uploadsFiles whether the caller will also upload files
+     * @param gate present if the caller will submit the request
      */
     public Requests.Deploy resolve(
-            ComposeFile file, StackSpec wholeStack, Requests.Deploy request, boolean uploadsFiles)
+            ComposeFile file,
+            StackSpec wholeStack,
+            Requests.Deploy request,
+            boolean uploadsFiles,
+            Optional<EarlyGate> gate)
             throws CommandException, ClusterException, InterruptedException {
         var nodes = client.nodes().nodes();
         var platforms = NodePlatforms.of(nodes);
@@ -84,8 +87,10 @@ public final class ProjectImages {
         if (pending.isEmpty() && !local.dependsOnRegistries() && !uploadsFiles) {
             return request;
         }
-        var preflight = new Preflight(client, delivery != Delivery.NONE);
-        var plan = preflight.checkBeforeBuilds(request, pending);
+        var preflight = new Preflight(client, delivery != Delivery.NONE, gate);
+        boolean hasWork = !pending.isEmpty() || uploadsFiles;
+        var checked = hasWork ? preflight.complete(request) : request;
+        var plan = preflight.checkBeforeBuilds(checked, pending);
 
         var uploads = new ArrayList<Upload>();
         targets.stream()
@@ -97,6 +102,17 @@ public final class ProjectImages {
             reasons.putAll(local.unresolvable(plan.get(), preflight.deployedServices(request), this::printNotice));
         }
         reasons.keySet().forEach(image -> uploads.add(new Upload(image, List.of(image), platforms)));
+        if (gate.isPresent() && !pending.keySet().containsAll(reasons.keySet())) {
+            // The plan did not know yet that these images are uploaded.
+            reasons.keySet().forEach(image -> pending.computeIfAbsent(image, local::platformsOf));
+            checked = hasWork ? checked : preflight.complete(request);
+            plan = preflight.checkBeforeBuilds(checked, pending);
+            hasWork = true;
+        }
+        if (hasWork && plan.isPresent()) {
+            checked = preflight.passBeforeBuilds(
+                    checked, pending, plan.get(), targets.stream().anyMatch(this::isPushed));
+        }
         boolean shouldUpload = delivery != Delivery.NONE && (uploadsFiles || !uploads.isEmpty());
         if (shouldUpload) {
             client.images().checkUploadAllowed(request.stack().name());
@@ -106,25 +122,16 @@ public final class ProjectImages {
             context.useDockerEngine();
         }
         try (var images = new BuiltImages(new LocalEngine(context.environment()))) {
-            var built = targets.isEmpty() ? request : build(file, targets, images, request);
+            var built = targets.isEmpty() ? checked : build(file, targets, images, checked);
             uploads.replaceAll(upload -> upload.byId(images));
             if (shouldUpload && (!preflight.isConclusive() || request.settings().needsFinalImages())) {
-                var _ = preflight.check(pinWithoutUpload(built, uploads));
+                built = built.withSettings(preflight
+                        .passBeforeUploads(pinWithoutUpload(built, uploads))
+                        .settings());
             }
             // Uploads come last, because managers delete an uploaded image if no deploy uses it soon.
             return uploads.isEmpty() ? built : deliver(built, uploads, reasons, preflight.deployedServices(request));
         }
-    }
-
-    /** The plan if every build gives a new image. Empty if no image goes to a registry, or the managers cannot plan now. */
-    public Optional<StackPlan> planBeforePush(ComposeFile file, StackSpec wholeStack, Requests.Deploy request)
-            throws CommandException, ClusterException, InterruptedException {
-        var targets = BuildPlan.of(file, wholeStack, client.nodes().nodes(), imagesOf(request)::contains);
-        return targets.stream().noneMatch(this::isPushed)
-                ? Optional.empty()
-                : new Preflight(client, true)
-                        .checkBeforeBuilds(request, platformsByImage(targets))
-                        .map(Responses.Preview::plan);
     }
 
     private static Set<String> imagesOf(Requests.Deploy request) {

@@ -1,10 +1,14 @@
 package io.stackctl.cli.client;
 
+import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cluster.Bytes;
 import io.stackctl.cluster.CanarySize;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.plan.Consent;
+import io.stackctl.plan.Hazard;
+import io.stackctl.plan.HazardText;
 import io.stackctl.plan.ReportedInputs;
+import io.stackctl.plan.StackPlan;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.StackSpec;
 import java.time.Duration;
@@ -86,9 +90,26 @@ public final class Requests {
                     source);
         }
 
+        public Consent consent() {
+            return new Consent(settings.accepted(), author).withLabelsOf(stack.services());
+        }
+
+        /** Fails as the manager would if the plan has a hazard that this request does not accept. */
+        public void requireAccepted(StackPlan plan) throws ClusterException {
+            List<Hazard> refused = consent().unaccepted(plan.hazards());
+            if (!refused.isEmpty()) {
+                throw new ClusterException(
+                        ClusterException.Reason.HAZARD,
+                        String.join("\n", HazardText.withOptions(refused)),
+                        List.of(),
+                        List.of(),
+                        refused);
+            }
+        }
+
         /**
-         * Returns a copy for a preliminary plan, used to find the images that the managers cannot resolve. The copy
-         * allows pending tasks and resets the settings, including the reviewed plan's ID.
+         * Returns a copy for a plan whose images are not final. The copy allows pending tasks, and keeps only the
+         * settings that decide what changes and which hazards that has.
          */
         public Deploy forPreliminaryPlan() {
             return new Deploy(
@@ -105,6 +126,9 @@ public final class Requests {
                     new DeploySettings("", Optional.empty(), 0)
                             .skipping(settings.skippedServices())
                             .renewing(settings.renewAnonymousVolumes(), settings.forceRecreate())
+                            .withStatedRollbackOrders(settings.statedRollbackOrders())
+                            .starting(settings.start())
+                            .accepting(settings.accepted())
                             .withInputs(settings.inputs()),
                     source);
         }

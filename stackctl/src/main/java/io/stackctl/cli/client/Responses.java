@@ -1,5 +1,6 @@
 package io.stackctl.cli.client;
 
+import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cluster.Bytes;
 import io.stackctl.cluster.Grant;
 import io.stackctl.cluster.Node;
@@ -80,7 +81,15 @@ public final class Responses {
             SortedMap<String, String> unresolvedImages,
             Optional<Forecast> forecast,
             Downtime downtime,
-            Optional<String> failure) {}
+            Optional<String> failure) {
+        /** Fails as the deploy would if there is a {@link #failure}. */
+        public void requireNoFailure() throws ClusterException {
+            if (failure.isPresent()) {
+                throw new ClusterException(
+                        ClusterException.Reason.REFUSED, "nothing was changed: " + failure.get(), List.of());
+            }
+        }
+    }
 
     /**
      * The result of creating or updating a service.

@@ -2,6 +2,7 @@ package io.stackctl.cli.compose;
 
 import io.stackctl.cli.binds.LargeUpload;
 import io.stackctl.cli.binds.PlanNotes;
+import io.stackctl.cli.build.EarlyGate;
 import io.stackctl.cli.build.ProjectImages;
 import io.stackctl.cli.ci.SourceLocation;
 import io.stackctl.cli.client.ClusterClient;
@@ -21,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -98,32 +100,45 @@ public record PreparedDeploy(
                 : List.of();
     }
 
-    /**
-     * With {@code --build} or {@code --project}, builds and delivers the images, uploads large bind-mounted files, and
-     * returns the deploy with its services pinned to those images.
-     */
+    /** Returns the gate that this deploy must pass before it builds or uploads. It makes no request until then. */
+    public EarlyGate earlyGate(ClusterClient client, EarlyGate.Prompt prompt, Predicate<StackPlan> isSubmitted) {
+        return new EarlyGate(
+                () -> {
+                    checkSkippedServices(client);
+                    return withInputs(client).request();
+                },
+                prompt,
+                isSubmitted);
+    }
+
+    /** Builds for a command that will not submit the request, and so meets none of its hazards. */
     public PreparedDeploy buildAndUpload(
             CommandContext context, ClusterClient client, ProjectImages.Delivery delivery, boolean quiet)
+            throws CommandException, ClusterException, InterruptedException {
+        return buildAndUpload(context, client, delivery, quiet, Optional.empty());
+    }
+
+    /**
+     * With {@code --build} or {@code --project}, builds and delivers the images, uploads large bind-mounted files, and
+     * returns the deploy with its services pinned to those images. It also has the tokens that were accepted at the gate.
+     */
+    public PreparedDeploy buildAndUpload(
+            CommandContext context,
+            ClusterClient client,
+            ProjectImages.Delivery delivery,
+            boolean quiet,
+            Optional<EarlyGate> gate)
             throws CommandException, ClusterException, InterruptedException {
         if (fileToBuild.isEmpty()) {
             return this;
         }
         var uploads = delivery == ProjectImages.Delivery.NONE ? List.<LargeUpload>of() : largeUploads;
         var images = new ProjectImages(context, client, delivery, quiet);
-        var pinned = images.resolve(fileToBuild.get(), wholeStack, request, !uploads.isEmpty());
+        var pinned = images.resolve(fileToBuild.get(), wholeStack, request, !uploads.isEmpty(), gate);
         for (var upload : uploads) {
             upload.send(context, client, request.stack().name(), quiet);
         }
         return with(pinned, new Unchanged(unchanged.binds(), images.unchangedCount()));
-    }
-
-    /** See {@link ProjectImages#planBeforePush}. */
-    public Optional<StackPlan> planBeforePush(CommandContext context, ClusterClient client)
-            throws CommandException, ClusterException, InterruptedException {
-        return fileToBuild.isEmpty()
-                ? Optional.empty()
-                : new ProjectImages(context, client, ProjectImages.Delivery.REGISTRY, true)
-                        .planBeforePush(fileToBuild.get(), wholeStack, request);
     }
 
     /** Fails if the request conflicts with a service that it skips. The result holds only under the stack's lock. */

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -101,12 +102,22 @@ public record CommandHint(
 
     /** The line for a POSIX shell. */
     public String text() {
+        return text(
+                Option::shown,
+                WITH_CONTAINER_COMMAND.contains(command.getLast()) && operands.size() > 1
+                        ? List.of(operands.getFirst(), "COMMAND")
+                        : operands);
+    }
+
+    /** The line without placeholders. It may hold passwords, so it is not for a pipeline's log. */
+    public String completeText() {
+        return text(Option::words, operands);
+    }
+
+    private String text(Function<Option, List<String>> wordsOf, List<String> shown) {
         var words = new ArrayList<>(List.of("stackctl"));
         words.addAll(command);
-        options.forEach(option -> words.addAll(option.shown()));
-        List<String> shown = WITH_CONTAINER_COMMAND.contains(command.getLast()) && operands.size() > 1
-                ? List.of(operands.getFirst(), "COMMAND")
-                : operands;
+        options.forEach(option -> words.addAll(wordsOf.apply(option)));
         if (shown.stream().anyMatch(NEEDS_SEPARATOR.asMatchPredicate())) {
             words.add("--");
         }

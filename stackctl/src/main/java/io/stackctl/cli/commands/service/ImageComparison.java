@@ -53,20 +53,31 @@ final class ImageComparison {
                 terminal, context.environment(), context.clock(), context.connector(), context.globals());
     }
 
-    /** Returns a clause that says how the image differs or may differ; empty if there is no sign of a difference. */
-    Optional<String> difference(FileSelection files) throws InterruptedException {
+    /**
+     * A sign that the files would give another image.
+     *
+     * @param isNamed whether the files name another image, and do not only give the same name other contents
+     * @param clause says how the image differs or may differ
+     */
+    record Difference(boolean isNamed, String clause) {}
+
+    Optional<Difference> difference(FileSelection files) throws InterruptedException {
+        Optional<ServiceInFile> inFile;
         try {
-            Optional<ServiceInFile> inFile = ServiceInFile.read(context, files, deployed);
-            return inFile.isPresent() ? difference(inFile.get()) : Optional.empty();
+            inFile = ServiceInFile.read(context, files, deployed);
         } catch (CommandException _) {
-            return Optional.of("the compose file may name another, and cannot be read");
+            return Optional.of(new Difference(false, "the compose file may name another, and cannot be read"));
         }
+        if (inFile.isEmpty()) {
+            return Optional.empty();
+        }
+        return isNamed(inFile.get().image())
+                ? otherContents(inFile.get()).map(clause -> new Difference(false, clause))
+                : Optional.of(new Difference(
+                        true, "the compose file names " + inFile.get().image()));
     }
 
-    private Optional<String> difference(ServiceInFile wanted) throws InterruptedException {
-        if (!isNamed(wanted.image())) {
-            return Optional.of("the compose file names " + wanted.image());
-        }
+    private Optional<String> otherContents(ServiceInFile wanted) throws InterruptedException {
         if (wanted.build().isPresent() && isBuilt()) {
             return BuildFingerprint.matches(deployed.spec(), wanted.build().get(), wanted.file())
                     ? Optional.empty()

@@ -8,6 +8,7 @@ import io.stackctl.cli.compose.LocalProject;
 import io.stackctl.cli.compose.ServiceInFile;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
+import io.stackctl.cli.framework.CommandHint;
 import io.stackctl.cli.framework.ExitCode;
 import io.stackctl.cli.framework.SpecCustomizer;
 import io.stackctl.cli.registry.RegistryCredentials;
@@ -19,6 +20,7 @@ import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.StoredReference;
 import io.stackctl.spec.project.ProjectLifecycle;
 import io.stackctl.spec.project.RunAttachment;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -45,7 +47,7 @@ import picocli.CommandLine.Parameters;
             "",
             "The container uses the service's image, networks, secrets, configs, volumes and limits, and "
                     + "runs on any suitable node.",
-            "These are the deployed settings; run warns if the compose file would give another image, and --build uses the file.",
+            "These are the deployed settings, and --build uses those of the compose file. If the file names another image, a short name is refused without --build.",
             "If the service has a local volume, it runs on the node of the service's first replica.",
             "stackctl passes on redirected input, output and signals, and exits with the command's exit code.",
             "In a project, dependencies are started first, and a service's short name implies -i, and -t at a terminal.",
@@ -145,13 +147,14 @@ public final class RunCommand implements Callable<Integer>, SpecCustomizer {
                             context.terminal(), inProject ? StreamOptions.Form.PROJECT_RUN : StreamOptions.Form.RUN));
             Optional<ServiceSpec> base = template.isPresent()
                     ? Optional.of(deploy(client, template.get()).spec())
-                    : prepare(client, service);
+                    : prepare(client, service, streams);
             return streams.isPresent() ? runAttached(client, base, streams.get()) : runDetached(client, base);
         }
     }
 
     /** Returns the spec from which the task is derived; empty to run an image. */
-    private Optional<ServiceSpec> prepare(ClusterClient client, Optional<ServiceState> found) throws Exception {
+    private Optional<ServiceSpec> prepare(
+            ClusterClient client, Optional<ServiceState> found, Optional<ProcessStreams> streams) throws Exception {
         if (found.isEmpty()) {
             rejectMistypedServiceName(client);
             if (build || files.hasFiles()) {
@@ -162,7 +165,7 @@ public final class RunCommand implements Callable<Integer>, SpecCustomizer {
         }
         ServiceState service = found.get();
         if (!build) {
-            warnOfAnotherImage(client, service);
+            checkImage(client, service, streams);
             startDependencies(client, service.stackName(), service.spec());
             return Optional.of(service.spec());
         }
@@ -186,19 +189,42 @@ public final class RunCommand implements Callable<Integer>, SpecCustomizer {
         }
     }
 
-    private void warnOfAnotherImage(ClusterClient client, ServiceState service) throws InterruptedException {
-        if (!ServiceInFile.filesApplyTo(context, files, service)) {
+    /** A short name stands for the service of the file, as in Compose, and a full name for the deployed one. */
+    private void checkImage(ClusterClient client, ServiceState service, Optional<ProcessStreams> streams)
+            throws CommandException, InterruptedException {
+        Optional<ImageComparison.Difference> difference = ServiceInFile.filesApplyTo(context, files, service)
+                ? new ImageComparison(context, client, service).difference(files)
+                : Optional.empty();
+        if (difference.isEmpty()) {
             return;
         }
         String deployed = StoredReference.withoutPrefix(
                         service.spec().container().image())
                 .replaceFirst("@.*", "");
-        new ImageComparison(context, client, service)
-                .difference(files)
-                .ifPresent(difference -> context.printNotice("WARNING: this runs the deployed image of "
-                        + service.name() + " (" + deployed + "), but " + difference
-                        + "\nTo run the file's version: "
-                        + context.typedCommand().withFlag("--build").text()));
+        CommandHint ofFile = context.typedCommand().withFlag("--build");
+        if (inProject && difference.get().isNamed()) {
+            throw CommandException.error("the command was not started, because " + service.name() + " is deployed with "
+                    + deployed + ", but " + difference.get().clause()
+                    + "\n  To run the deployed image:  " + toPaste(withFullName(service, streams))
+                    + "\n  To run the file's version:  " + toPaste(ofFile));
+        }
+        context.printNotice("WARNING: this runs the deployed image of " + service.name() + " (" + deployed + "), but "
+                + difference.get().clause() + "\nTo run the file's version: " + ofFile.text());
+    }
+
+    /** Spells out the options that only a short name implies. */
+    private CommandHint withFullName(ServiceState service, Optional<ProcessStreams> streams) {
+        CommandHint typed = context.typedCommand();
+        var operands = new ArrayList<>(typed.operands());
+        operands.set(0, service.name());
+        CommandHint hint = typed.withOperands(operands);
+        hint = streams.filter(ProcessStreams::input).isPresent() ? hint.withFlag("--interactive") : hint;
+        return streams.filter(ProcessStreams::tty).isPresent() ? hint.withFlag("--tty") : hint;
+    }
+
+    /** A pipeline gets placeholders, because its log is kept, and the remedy there is to edit its script. */
+    private String toPaste(CommandHint hint) {
+        return context.isPipeline() ? hint.text() : hint.completeText();
     }
 
     private ServiceState deploy(ClusterClient client, RunTemplate template) throws Exception {

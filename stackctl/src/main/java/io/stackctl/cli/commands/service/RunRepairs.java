@@ -16,6 +16,7 @@ import io.stackctl.cluster.Task;
 import io.stackctl.plan.Effect;
 import io.stackctl.plan.FailingTasks;
 import io.stackctl.plan.PlanStep;
+import io.stackctl.plan.StackPlan;
 import io.stackctl.report.ServiceState;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.ServiceSpec.Dependencies.Condition;
@@ -104,9 +105,13 @@ record RunRepairs(
     }
 
     private void repair(String name, String dependent) throws Exception {
-        PreparedDeploy prepared =
-                prepare(name, false).buildAndUpload(context, client, ProjectImages.Delivery.CLUSTER, false);
         var deploy = new RunDeploy(context, client, stack);
+        String service = stack + "_" + name;
+        PreparedDeploy unbuilt = prepare(name, false);
+        // An obstacle causes only a warning, and may be gone once the lock is free.
+        PreparedDeploy prepared = obstacle(unbuilt).isPresent()
+                ? unbuilt.buildAndUpload(context, client, ProjectImages.Delivery.CLUSTER, false)
+                : deploy.build(unbuilt, plan -> replacesTasks(plan, service));
         try (var lock = deploy.lock()) {
             // The service may have recovered during the build, or been repaired by the deploy that held the lock.
             if (!failingServices().contains(name)) {
@@ -116,11 +121,11 @@ record RunRepairs(
             if (obstacle.isPresent()) {
                 context.printNotice(
                         "WARNING: dependency " + name + " is failing, and run cannot deploy it: " + obstacle.get());
-            } else if (replacesTasks(prepared.request(), stack + "_" + name)) {
+            } else if (replacesTasks(client.plan(prepared.request()).plan(), service)) {
                 context.printNotice(
                         "Deploying " + name + " first, because it is failing, the compose file changes it, and "
                                 + dependent + " depends on it");
-                deploy.apply(prepared.withInputs(client).request(), lock, name);
+                deploy.apply(prepared, lock, name);
             }
         }
     }
@@ -143,9 +148,8 @@ record RunRepairs(
         }
     }
 
-    private boolean replacesTasks(Requests.Deploy request, String service)
-            throws ClusterException, InterruptedException {
-        return client.plan(request).plan().steps().stream()
+    private static boolean replacesTasks(StackPlan plan, String service) {
+        return plan.steps().stream()
                 .anyMatch(step -> step instanceof PlanStep.Change change
                         && change.subject().name().equals(service)
                         && change.effect() instanceof Effect.TasksReplaced

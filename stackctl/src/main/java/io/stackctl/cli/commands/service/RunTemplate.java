@@ -1,6 +1,5 @@
 package io.stackctl.cli.commands.service;
 
-import io.stackctl.cli.build.ProjectImages;
 import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.Requests;
 import io.stackctl.cli.client.connection.ClusterException;
@@ -111,7 +110,7 @@ final class RunTemplate {
         }
         warnOfStackWithSameServices();
         context.printNotice("Preparing " + String.join(", ", names) + " in stack " + stack);
-        prepared = prepared.buildAndUpload(context, client, ProjectImages.Delivery.CLUSTER, false);
+        prepared = new RunDeploy(context, client, stack).build(prepared, _ -> true);
         if (withDependencies && deployed.isPresent()) {
             var dependencies = new RunDependencies(context, client, stack);
             for (ServiceSpec spec : missing) {
@@ -250,7 +249,7 @@ final class RunTemplate {
                 throw deployedConcurrently();
             }
             prepared.checkSkippedServices(client);
-            deploy.apply(inheritSettings(request), lock, shortName);
+            deploy.apply(prepared.withRequest(inheritSettings(request)), lock, shortName);
         }
     }
 }

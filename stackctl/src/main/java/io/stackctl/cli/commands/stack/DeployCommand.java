@@ -252,7 +252,7 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand, G
             var client = connection.client();
             // Builds come before the lock, so that other deploys do not wait for them. The start keeps their order.
             client.markStart(stack);
-            var built = buildAndUpload(client, push ? acceptBeforePush(client, prepared) : prepared, printer);
+            var built = buildAndUpload(client, prepared, printer);
             return deploy(client, built, printer).number();
         } catch (ClusterException | CommandException refused) {
             printer.onFinished(Optional.ofNullable(refused.getMessage()));
@@ -277,26 +277,13 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand, G
         }
     }
 
-    /** A push moves a tag, which later deploys and unpinned services follow, so a refusal must come first. */
-    private PreparedDeploy acceptBeforePush(ClusterClient client, PreparedDeploy prepared) throws Exception {
-        var plan = prepared.withInputs(client).planBeforePush(context, client);
-        if (plan.isEmpty()) {
-            return prepared;
-        }
-
-        return accept.submit(context, tokens -> {
-            var request = prepared.request()
-                    .withSettings(prepared.request().settings().accepting(tokens));
-            HazardCheck.requireAccepted(request, plan.get());
-            return prepared.withRequest(request);
-        });
-    }
-
     private PreparedDeploy buildAndUpload(ClusterClient client, PreparedDeploy prepared, ProgressPrinter printer)
             throws Exception {
         var delivery = push ? ProjectImages.Delivery.REGISTRY : ProjectImages.Delivery.CLUSTER;
         try (var _ = onInterrupt(printer, "interrupted: nothing was changed")) {
-            var built = prepared.buildAndUpload(context, client, delivery, wait.suppressesTextProgress());
+            var gate = prepared.earlyGate(client, attempt -> accept.submit(context, attempt), _ -> true);
+            var built = prepared.buildAndUpload(
+                    context, client, delivery, wait.suppressesTextProgress(), Optional.of(gate));
             if (!wait.suppressesTextProgress()) {
                 built.unchanged().line().ifPresent(context::printNotice);
             }
