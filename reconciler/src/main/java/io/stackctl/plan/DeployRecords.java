@@ -253,6 +253,6 @@ final class DeployRecords {
         SortedSet<String> affected = RepositoryTakeovers.affected(draft, services);
         return affected.isEmpty()
                 ? Optional.empty()
-                : Optional.of(RepositoryTakeovers.hazard(subject, deployer, affected, owner));
+                : Optional.of(RepositoryTakeovers.hazard(draft, subject, deployer, affected, owner));
     }
 }

@@ -30,9 +30,9 @@ final class KeptServices {
 
     /** Why a service keeps its new definition. */
     sealed interface Reason {
-        record UpgradedData(String storage) implements Reason {}
+        record Upgraded(String storage) implements Reason {}
 
-        record SharedData(String writer, String storage) implements Reason {}
+        record UpgradedByOther(String writer, String storage) implements Reason {}
 
         record Pauses() implements Reason {}
 
@@ -44,16 +44,16 @@ final class KeptServices {
         record NeededBy(String dependent) implements Reason {}
 
         default boolean protectsData() {
-            return this instanceof UpgradedData || this instanceof SharedData;
+            return this instanceof Upgraded || this instanceof UpgradedByOther;
         }
 
         default String text(boolean plural) {
             String it = plural ? "them" : "it";
             String its = plural ? "their" : "its";
             return switch (this) {
-                case UpgradedData(var storage) ->
+                case Upgraded(var storage) ->
                     (plural ? "their new images" : "its new image") + " may have upgraded the files in " + storage;
-                case SharedData(var writer, var storage) ->
+                case UpgradedByOther(var writer, var storage) ->
                     "the new image of " + writer + " may have upgraded the files in " + storage;
                 case Pauses _ -> its + " failure_action is pause";
                 case HasRun(boolean isNew) ->
@@ -186,7 +186,7 @@ final class KeptServices {
 
     private boolean keepIfUpgraded(Service live, ServiceSpec earlier) {
         Optional<Mount> storage = upgraded.of(live, earlier);
-        storage.ifPresent(mount -> keep(live, new Reason.UpgradedData(mount.description())));
+        storage.ifPresent(mount -> keep(live, new Reason.Upgraded(mount.description())));
 
         return storage.isPresent();
     }
@@ -219,7 +219,7 @@ final class KeptServices {
             for (Service writer : changed) {
                 if (contains(writer) || (isProtected(writer) && upgradesFor(writer, live))) {
                     upgraded.sharedWith(writer, earlier).ifPresent(storage -> {
-                        keep(live, new Reason.SharedData(writer.name(), storage.description()));
+                        keep(live, new Reason.UpgradedByOther(writer.name(), storage.description()));
                     });
                 }
             }

@@ -118,17 +118,18 @@ final class RepositoryTakeovers {
             return Optional.empty();
         }
         String name = other.remotes().getFirst();
-        return Optional.of(
-                hazard(name, "the repository " + checkout.remotes().getFirst(), affected, "the repository " + name));
+        return Optional.of(hazard(
+                draft, name, "the repository " + checkout.remotes().getFirst(), affected, "the repository " + name));
     }
 
-    static Hazard hazard(String subject, String deployer, SortedSet<String> services, String owner) {
+    static Hazard hazard(PlanDraft draft, String subject, String deployer, SortedSet<String> services, String owner) {
         return new Hazard(
                 Hazard.Kind.TAKEOVER,
                 subject,
                 deployer + " would take over " + VolumeWarnings.formatNames(services) + ", which " + owner
                         + " deployed",
-                List.of("To keep both, deploy to a stack of another name; a project sets it with `name:` in its file"));
+                List.of("To keep both, deploy to a stack of another name; for a project, write in its file:  name: "
+                        + draft.spec().name() + "-2"));
     }
 
     /** Those of the named services that the deploy changes or takes for its own, even if they have been removed. */

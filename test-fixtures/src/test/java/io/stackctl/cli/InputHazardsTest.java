@@ -156,7 +156,7 @@ class InputHazardsTest {
             shop.refusesUntilAccepted(usual(), "input:local.env");
         });
         slips.add(() -> shop.refusesUntilAccepted(files("", "@production.env"), "input:production.yml"));
-        slips.add(() -> shop.refusesUntilAccepted(files("@production.yml", ""), "input:production.env"));
+        slips.add(() -> shop.refuses(files("@production.yml", ""), "input:production.env"));
         slips.add(() -> {
             Files.delete(directory.resolve("production.yml"));
             shop.refuses(files("", "@production.env"), "input:production.yml");

@@ -73,16 +73,19 @@ class RememberedFilesTest {
         }
 
         private void anOverrideThatOpensAPortNeedsConsentOnce() {
-            assertThat(work.deploy(8, "--project dev").err())
+            String refusal = work.deploy(8, "--project dev").err();
+            assertThat(refusal)
                     .contains(
                             "reads compose.yaml, compose.override.yaml; it opens port 5432 of web",
                             "--accept input:compose.override.yaml");
+            work.run(0, String.join(" ", PrintedCommand.in(refusal, "deploy", "dev -> closed")));
+            assertThat(work.environment("closed_web")).doesNotContain("DEBUG=1");
             work.deploy(0, "--project --accept input:compose.override.yaml dev");
             work.run(0, "rm dev");
             work.deploy(0, "--project dev");
         }
 
-        private void eachStackGetsItsOwnFiles() {
+        private void eachStackGetsItsOwnFiles() throws IOException {
             work.deploy(0, "--project -c compose.yaml --env-file production.env shop");
             work.deploy(0, "-c deploy/plain.yml --env-file staging.env staging");
             work.variables.put("TAG", "2");
@@ -98,6 +101,14 @@ class RememberedFilesTest {
 
             assertThat(work.environment("shop_web")).containsExactly("DB=production");
             assertThat(work.environment("staging_web")).containsExactly("DB=staging");
+            work.write(".env", "TAG=7\n");
+            work.variables.clear();
+            work.write("production.env", "DB=production\nTAG=2\n");
+            work.run(0, "run -d web true");
+            work.write("staging.env", "DB=staging\nTAG=2\n");
+            work.run(0, "run -d --build staging_web true");
+            Files.delete(Path.of(".env"));
+            work.variables.put("TAG", "2");
             String refusal = work.deploy(8, "--env-file staging.env shop").err();
             assertThat(refusal).contains("input:production.env");
             work.run(0, String.join(" ", PrintedCommand.in(refusal, "deploy")));
@@ -108,7 +119,9 @@ class RememberedFilesTest {
             Files.delete(Path.of("production.env"));
             work.write(".env", "DB=laptop\n");
 
-            assertThat(work.deploy(8, "").err()).contains("input:production.env", "input:compose.override.yaml");
+            assertThat(work.deploy(8, "").err())
+                    .contains("production.env cannot be found here", "--accept input:production.env")
+                    .doesNotContain("run:");
 
             Files.delete(Path.of(".env"));
             work.write("production.env", "DB=production\n");

@@ -1,6 +1,11 @@
 package io.stackctl.cli.compose;
 
+import io.stackctl.cli.client.ClusterClient;
+import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
+import io.stackctl.report.ServiceState;
+import io.stackctl.view.RememberedDeploys;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -32,6 +37,27 @@ public final class FileSelection {
 
     public boolean hasFiles() {
         return !files.isEmpty();
+    }
+
+    /** If no compose file is named, returns those from which the service was last deployed, provided that they are here. */
+    public FileSelection orRemembered(CommandContext context, ClusterClient client, ServiceState service)
+            throws ClusterException, InterruptedException {
+        if (hasFiles() || service.stackName().isEmpty()) {
+            return this;
+        }
+        return client.rememberedDeploys().stream()
+                .filter(record -> service.stackName().get().equals(record.stack()))
+                .map(record -> new RememberedDeploys(
+                        record.stack(),
+                        record.sources().stream()
+                                .filter(source -> source.services().contains(service.shortName()))
+                                .toList(),
+                        List.of(),
+                        List.of()))
+                .flatMap(record -> RememberedFiles.findIfCertain(context, record, !envFiles.isEmpty()).stream())
+                .findFirst()
+                .map(found -> of(found.composeFiles(), envFiles.isEmpty() ? found.envFiles() : envFiles))
+                .orElse(this);
     }
 
     /** The files are read several times, so a pipe would appear empty after the first. */

@@ -21,6 +21,7 @@ import java.util.stream.Stream;
  * The files of a stack's last deploy, as they are found from the working directory.
  *
  * @param composeFiles relative to the working directory, as are the {@code envFiles}
+ * @param missingEnvFiles those that are left out, because they do not exist here
  * @param unreadOverride the override file that Compose would add to them
  * @param areFoundAnyway whether Compose would choose the same compose files
  */
@@ -28,10 +29,11 @@ record RememberedFiles(
         Source source,
         List<String> composeFiles,
         List<String> envFiles,
+        List<String> missingEnvFiles,
         Optional<String> unreadOverride,
         boolean areFoundAnyway) {
     /**
-     * Empty if {@code COMPOSE_FILE} chooses the files, or a remembered one is missing here.
+     * Empty if {@code COMPOSE_FILE} chooses the files, or a remembered compose file is missing here.
      *
      * @param live the short names of the stack's services
      * @param namesEnvFiles whether the command has env files of its own
@@ -53,9 +55,7 @@ record RememberedFiles(
         List<Path> found = local.foundFiles().stream()
                 .map(name -> Path.of(name).toAbsolutePath().normalize())
                 .toList();
-        Checkout checkout = GitClone.containing(workingDirectory())
-                .map(clone -> new Checkout(clone.remotes(), List.of()))
-                .orElse(Checkout.NONE);
+        Checkout checkout = checkout();
         List<Source> sources = remembered.sources().stream()
                 .filter(source -> (remembered.sources().size() == 1 || !checkout.isOtherThan(source.remotes()))
                         && (live.isEmpty() || source.services().stream().anyMatch(live::contains)))
@@ -113,8 +113,15 @@ record RememberedFiles(
 
     private static Optional<RememberedFiles> at(Path root, Source source, List<String> envFiles, List<Path> found) {
         List<Path> compose = source.composeFiles().stream().map(root::resolve).toList();
-        List<Path> variables = envFiles.stream().map(root::resolve).toList();
-        if (!Stream.concat(compose.stream(), variables.stream()).allMatch(Files::isRegularFile)) {
+        List<Path> variables = envFiles.stream()
+                .map(root::resolve)
+                .filter(Files::isRegularFile)
+                .toList();
+        List<Path> missing = envFiles.stream()
+                .map(root::resolve)
+                .filter(file -> !variables.contains(file))
+                .toList();
+        if (!compose.stream().allMatch(Files::isRegularFile)) {
             return Optional.empty();
         }
         Optional<Path> unread = found.stream()
@@ -126,6 +133,7 @@ record RememberedFiles(
                 source,
                 relative(compose),
                 relative(variables),
+                relative(missing),
                 relative(unread.stream().toList()).stream().findFirst(),
                 source.project() && compose.equals(found)));
     }
@@ -144,6 +152,28 @@ record RememberedFiles(
         }
     }
 
+    /** Whether the working directory is known to be a clone of another repository than the one that they came from. */
+    boolean areOfOtherRepository() {
+        return checkout().isOtherThan(source.remotes());
+    }
+
+    private static Checkout checkout() {
+        return GitClone.containing(workingDirectory())
+                .map(clone -> new Checkout(clone.remotes(), List.of()))
+                .orElse(Checkout.NONE);
+    }
+
+    /** Like {@link #find}, for a use that has another way if the choice is in doubt. */
+    static Optional<RememberedFiles> findIfCertain(
+            CommandContext context, RememberedDeploys remembered, boolean namesEnvFiles) {
+        try {
+            return find(context, remembered, List.of(), namesEnvFiles, false)
+                    .filter(files -> !files.areOfOtherRepository());
+        } catch (CommandException _) {
+            return Optional.empty();
+        }
+    }
+
     /** Adds the files to those of a command that names no compose file. */
     void applyTo(ComposeFileOption option) {
         option.files().addAll(areFoundAnyway ? List.of() : composeFiles);
@@ -154,10 +184,13 @@ record RememberedFiles(
     Optional<String> notice(String stack) {
         String files = Stream.concat(composeFiles.stream(), envFiles.stream()).collect(Collectors.joining(", "));
         return Optional.of(TerminalText.singleLine("Using " + files + ", as the last deploy of " + stack + " did"
+                        + (missingEnvFiles.isEmpty()
+                                ? ""
+                                : "; " + String.join(", ", missingEnvFiles) + " cannot be found here")
                         + unreadOverride
                                 .map(file -> "; to read " + file + " too, name the files with -c")
                                 .orElse("")))
-                .filter(_ -> !areFoundAnyway || !envFiles.isEmpty());
+                .filter(_ -> !areFoundAnyway || !envFiles.isEmpty() || !missingEnvFiles.isEmpty());
     }
 
     private static List<String> relative(List<Path> files) {

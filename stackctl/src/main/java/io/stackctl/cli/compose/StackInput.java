@@ -13,6 +13,7 @@ import io.stackctl.cli.client.Requests.ResolveImage;
 import io.stackctl.cli.client.Responses.StoredContent;
 import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.client.state.VolumeState;
+import io.stackctl.cli.framework.AcceptOption;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.framework.StackNames;
@@ -404,6 +405,18 @@ public final class StackInput {
                 name + " is a service of this project, but the argument names a stack; nothing was changed"
                         + "\nFor the service: " + ProjectHint.of(context.typedCommand())
                         + "\nFor a new stack: " + ProjectHint.forNewStack(context.typedCommand(), name));
+    }
+
+    /** Puts the command that avoids them ahead of the other remedies for hazards about files, where there is one that works here. */
+    public <T, E extends Exception> AcceptOption.Attempt<T, E> withSafeCommand(
+            CommandContext context, String stack, AcceptOption.Attempt<T, E> attempt) {
+        return tokens -> {
+            try {
+                return attempt.run(tokens);
+            } catch (ClusterException refused) {
+                throw new SafeCommand(context, stack, rememberedOf(stack), compose).addTo(refused);
+            }
+        };
     }
 
     /** Makes the deploy start every stopped service that it includes, as {@code up} does. */

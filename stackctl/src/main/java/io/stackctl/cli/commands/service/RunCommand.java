@@ -103,7 +103,7 @@ public final class RunCommand implements Callable<Integer>, SpecCustomizer {
     private boolean build;
 
     @Mixin
-    private final FileSelection files = new FileSelection();
+    private FileSelection files = new FileSelection();
 
     @Mixin
     private final StreamOptions streamOptions = new StreamOptions();
@@ -141,6 +141,9 @@ public final class RunCommand implements Callable<Integer>, SpecCustomizer {
             Optional<RunTemplate> template =
                     bare ? RunTemplate.find(context, files, client, source, service) : Optional.empty();
             inProject = template.isPresent() || !serviceName.equals(source);
+            if (service.isPresent() && template.isEmpty() && (inProject || build)) {
+                files = files.orRemembered(context, client, service.get());
+            }
             Optional<ProcessStreams> streams = detach
                     ? Optional.empty()
                     : Optional.of(streamOptions.resolve(

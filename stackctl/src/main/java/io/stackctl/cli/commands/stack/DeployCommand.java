@@ -52,10 +52,12 @@ import picocli.CommandLine.Parameters;
             "  stackctl deploy -c docker-compose.yml demo",
             "  stackctl deploy -c base.yml -c production.yml --prune --timeout 5m demo",
             "  stackctl deploy --project demo",
+            "  stackctl deploy demo",
             "  stackctl deploy --project --service web --no-deps",
             "  stackctl deploy -c docker-compose.yml --canary 1 demo",
             "  stackctl deploy -c docker-compose.yml --plan 7d1c0a52b1e94f30 -m 'release 1.4.2' demo",
             "",
+            "Without -c, the command uses the compose files and env files of the stack's last deploy.",
             "With --project, --timeout also affects the rollout: a new task that is still unhealthy when it expires "
                     + "fails the deploy, and a timeout above 10m stretches the progress deadline in proportion.",
             "A deploy that would do harm, such as detaching a volume, is refused until you accept it: at the prompt, "
@@ -281,7 +283,10 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand, G
             throws Exception {
         var delivery = push ? ProjectImages.Delivery.REGISTRY : ProjectImages.Delivery.CLUSTER;
         try (var _ = onInterrupt(printer, "interrupted: nothing was changed")) {
-            var gate = prepared.earlyGate(client, attempt -> accept.submit(context, attempt), _ -> true);
+            var gate = prepared.earlyGate(
+                    client,
+                    attempt -> accept.submit(context, input.withSafeCommand(context, stack, attempt)),
+                    _ -> true);
             var built = prepared.buildAndUpload(
                     context, client, delivery, wait.suppressesTextProgress(), Optional.of(gate));
             if (!wait.suppressesTextProgress()) {
@@ -323,7 +328,11 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand, G
 
         var deployed = accept.submit(
                 context,
-                tokens -> apply(client, request.withSettings(request.settings().accepting(tokens)), lock, printer));
+                input.withSafeCommand(
+                        context,
+                        stack,
+                        tokens -> apply(
+                                client, request.withSettings(request.settings().accepting(tokens)), lock, printer)));
         prepared.honoredKeyNotes(deployed.steps()).forEach(context::printNotice);
         printResult(deployed);
         DataLossText.print(deployed.dataLoss(), context, wait, printer);

@@ -129,7 +129,7 @@ public final class DiffCommand implements Callable<Integer>, ProjectCommand, Gro
                     .flatMap(List::stream)
                     .toList();
             var contents = showsContents() ? ContentDiffs.of(client, built, plan) : ContentDiffs.withheld(plan);
-            var hazards = new PlanHazards(plan.hazards(), HazardCheck.consent(built.request()));
+            var hazards = new PlanHazards(plan.hazards(), built.request().consent());
             context.print(
                     switch (planFormat) {
                         case TEXT -> PlanPrinter.text(preview, notes, values.showsValues(context), contents, hazards);

@@ -3,7 +3,6 @@ package io.stackctl.cli.commands.stack;
 import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.Requests;
 import io.stackctl.cli.client.connection.ClusterException;
-import io.stackctl.plan.Consent;
 
 /** Refuses a deploy's hazards where the manager's own refusal would come too late: before a backup. */
 final class HazardCheck {
@@ -15,9 +14,5 @@ final class HazardCheck {
         var preview = client.revisions().checkDeploy(request);
         preview.requireNoFailure();
         request.requireAccepted(preview.plan());
-    }
-
-    static Consent consent(Requests.Deploy request) {
-        return request.consent();
     }
 }
