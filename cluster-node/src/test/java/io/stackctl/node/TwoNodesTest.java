@@ -25,6 +25,7 @@ import io.stackctl.fixtures.node.OtherLeader;
 import io.stackctl.node.agent.AgentFixture;
 import io.stackctl.node.agent.link.GrpcManagerLink;
 import io.stackctl.node.control.leader.Peers;
+import io.stackctl.node.control.loop.HazardGate;
 import io.stackctl.node.control.loop.RandomIds;
 import io.stackctl.node.control.loop.Request;
 import io.stackctl.node.control.registry.ImageDigests;
@@ -230,7 +231,7 @@ class TwoNodesTest {
     }
 
     private <T> Request.Planned<T> plan(Request<T> request) {
-        return request.plan(store.state(), new Request.Context(Instant.now(), new RandomIds()));
+        return HazardGate.decide(request, store.state(), new Request.Context(Instant.now(), new RandomIds()));
     }
 
     @Test

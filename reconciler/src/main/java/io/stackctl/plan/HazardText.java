@@ -17,12 +17,7 @@ public final class HazardText {
         return lines;
     }
 
-    /** The indented harms and remedies, followed by the label that accepts all of them. */
-    public static List<String> withLabel(List<Hazard> hazards) {
-        return withLabelOf("service", hazards);
-    }
-
-    /** Like {@link #withLabel}, for the label of another kind of object. */
+    /** The indented harms and remedies, followed by the label of the object that accepts all of them. */
     public static List<String> withLabelOf(String object, List<Hazard> hazards) {
         var lines = new ArrayList<>(lines(hazards));
         // A rollback sends no spec that could have the label.

@@ -66,12 +66,6 @@ public final class StepwiseDeploy {
             return changes;
         }
         Stack stack = Owners.stack(before, name)
-                .map(found -> found.withAcceptances(before.with(changes)
-                        .stacks()
-                        .get(found.id())
-                        .orElseThrow()
-                        .acceptances()))
-                .or(() -> Owners.stack(before.with(changes), name))
                 .orElseGet(() -> new Stack(new StackId(context.ids().next()), name, List.of(), false));
         var deploy = new StepwiseDeploy(before, changes, stack, context);
         deploy.changes.addAll(StoppedServices.deferStepwiseStarts(before, deploy.after, stack.id()));

@@ -7,6 +7,7 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.RequestId;
 import io.stackctl.cluster.Trust;
+import io.stackctl.node.control.loop.HazardGate;
 import io.stackctl.node.control.loop.RandomIds;
 import io.stackctl.node.control.loop.Request;
 import io.stackctl.node.control.request.InitializeCluster;
@@ -56,7 +57,8 @@ final class ClusterBootstrap {
     }
 
     private static List<Change> changes(Peer founder) {
-        var planned = by(founder).plan(ClusterState.EMPTY, new Request.Context(Instant.now(), new RandomIds()));
+        var planned =
+                HazardGate.decide(by(founder), ClusterState.EMPTY, new Request.Context(Instant.now(), new RandomIds()));
         return switch (planned) {
             case Request.Planned.Accepted<Boolean>(var changes, var _) -> changes;
             case Request.Planned.Refused<Boolean>(var refusal) -> throw new AssertionError(refusal);

@@ -11,6 +11,7 @@ import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.reason.RevisionOrigin;
 import io.stackctl.node.control.api.DiscoveredVolumes;
 import io.stackctl.node.control.api.RequestReader;
+import io.stackctl.node.control.loop.HazardGate;
 import io.stackctl.node.control.loop.Request;
 import io.stackctl.node.control.request.ContentRequests;
 import io.stackctl.node.control.request.ServiceRequests;
@@ -77,7 +78,7 @@ public final class Handlers {
      */
     public <T> Optional<T> query(Request<T> request) {
         ClusterState before = world.leader.withPendingRequests();
-        Request.Planned<T> planned = plan(request);
+        Request.Decision<T> planned = plan(request);
         List<Hazard> hazards = planned instanceof Request.Planned.Refused<T>(var why) ? why.hazards() : List.of();
         if (!hazards.isEmpty() && hazards.stream().map(Hazard::kind).allMatch(HazardModel.KINDS::contains)) {
             planned = plan(NestedRequests.accepting(request, HazardText.tokens(hazards)));
@@ -113,11 +114,12 @@ public final class Handlers {
                 .filter(_ -> Consent.NONE.withLabelsOf(specs).tokens().isEmpty());
     }
 
-    <T> Request.Planned<T> plan(Request<T> request) {
-        return request.plan(world.leader.withPendingRequests(), new Request.Context(world.now, world.leader::newId));
+    <T> Request.Decision<T> plan(Request<T> request) {
+        return HazardGate.decide(
+                request, world.leader.withPendingRequests(), new Request.Context(world.now, world.leader::newId));
     }
 
-    private <T> Optional<T> apply(Request.Planned<T> planned) {
+    private <T> Optional<T> apply(Request.Decision<T> planned) {
         return switch (planned) {
             case Request.Planned.Refused<T>(var why) -> {
                 refusal = why.message();

@@ -6,6 +6,7 @@ import io.stackctl.cluster.Grant;
 import io.stackctl.cluster.OwningStack;
 import io.stackctl.fixtures.SpecBuilder;
 import io.stackctl.node.control.api.RequestReader;
+import io.stackctl.node.control.loop.HazardGate;
 import io.stackctl.node.control.loop.PolicyRefusals;
 import io.stackctl.node.control.loop.Request;
 import io.stackctl.node.control.request.ContentRequests;
@@ -87,7 +88,8 @@ public final class ScopedClient {
     public boolean run(Call command, Grant enforced) {
         var before = world.leader.withPendingRequests();
         var planned = request(command)
-                .map(request -> request.plan(before, new Request.Context(world.now, world.leader::newId)));
+                .map(request ->
+                        HazardGate.decide(request, before, new Request.Context(world.now, world.leader::newId)));
         if (!(planned.orElse(null) instanceof Request.Planned.Accepted<?> accepted)) {
             return false;
         }

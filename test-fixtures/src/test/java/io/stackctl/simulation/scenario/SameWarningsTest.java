@@ -8,6 +8,7 @@ import io.stackctl.cluster.Service;
 import io.stackctl.compose.ComposeDialect;
 import io.stackctl.fixtures.NodeBuilder;
 import io.stackctl.node.control.api.RequestReader;
+import io.stackctl.node.control.loop.HazardGate;
 import io.stackctl.node.control.loop.Request;
 import io.stackctl.node.control.request.PartOfStack;
 import io.stackctl.node.control.request.ServiceRequests;
@@ -267,7 +268,7 @@ class SameWarningsTest {
 
     /** Leaves the cluster as it is, so that every path starts from the same state. */
     private <T> T reply(Request<T> request) {
-        return switch (request.plan(world.state, new Request.Context(world.now, world.leader::newId))) {
+        return switch (HazardGate.decide(request, world.state, new Request.Context(world.now, world.leader::newId))) {
             case Request.Planned.Accepted<T>(var _, var reply) ->
                 reply.apply(world.state.revision().next());
             case Request.Planned.Refused<T>(var why) -> throw new AssertionError(why.message());

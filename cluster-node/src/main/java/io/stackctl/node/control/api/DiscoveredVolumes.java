@@ -6,6 +6,7 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.node.control.loop.ForwardingRequest;
 import io.stackctl.node.control.loop.Request;
 import io.stackctl.node.control.loop.RequestError;
+import io.stackctl.plan.Planned;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.volume.VolumeAdoption;
 import io.stackctl.volume.VolumeAdoption.EngineVolumeState;
@@ -50,14 +51,9 @@ public record DiscoveredVolumes(List<ServiceSpec> services, VolumeAdoption.NodeV
                 return new Planned.Refused<>(
                         RequestError.of(RequestError.Kind.CONFLICT, String.join("\n", adoption.refusals())));
             }
-            return switch (request.plan(state.with(adoption.changes()), context)) {
-                case Planned.Refused<T> refused -> refused;
-                case Planned.Accepted<T>(var changes, var reply) ->
-                    new Planned.Accepted<>(
-                            Stream.concat(adoption.changes().stream(), changes.stream())
-                                    .toList(),
-                            reply);
-            };
+            return request.plan(state.with(adoption.changes()), context)
+                    .mapChanges(changes -> Stream.concat(adoption.changes().stream(), changes.stream())
+                            .toList());
         }
     }
 }

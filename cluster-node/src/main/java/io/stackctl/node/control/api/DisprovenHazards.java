@@ -6,6 +6,7 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.node.control.loop.ForwardingRequest;
 import io.stackctl.node.control.loop.Request;
 import io.stackctl.plan.Hazard;
+import io.stackctl.plan.Planned;
 import io.stackctl.wire.HazardCodec;
 import io.stackctl.wire.ProblemTrailer;
 import io.stackctl.wire.proto.HazardMessage;
@@ -65,7 +66,7 @@ record DisprovenHazards(VolumeSurvey volumes) {
 
         @Override
         public Planned<T> plan(ClusterState state, Context context) {
-            return request.plan(state, new Context(context.now(), context.ids(), disproven));
+            return request.plan(state, context).mapRisk(risk -> risk.without(disproven));
         }
     }
 }

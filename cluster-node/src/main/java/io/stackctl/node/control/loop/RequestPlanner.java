@@ -51,8 +51,7 @@ final class RequestPlanner {
     }
 
     private <T> void add(Message.Submission<T> submission, LoopIteration iteration, Request.Context context) {
-        var request = submission.request();
-        switch (request.plan(iteration.draft(), context)) {
+        switch (HazardGate.decide(submission.request(), iteration.draft(), context)) {
             case Request.Planned.Refused<T>(var refusal) -> refuse(submission, refusal);
             case Request.Planned.Accepted<T>(var changes, var reply) ->
                 PolicyRefusals.ofRequest(submission.principal(), iteration.draft(), changes)

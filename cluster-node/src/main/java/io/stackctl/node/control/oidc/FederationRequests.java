@@ -9,9 +9,10 @@ import io.stackctl.cluster.Trust;
 import io.stackctl.cluster.TrustRule;
 import io.stackctl.node.control.loop.Request;
 import io.stackctl.node.control.loop.RequestError;
+import io.stackctl.node.control.loop.Risk;
 import io.stackctl.node.control.request.ClientCertificateRequests;
-import io.stackctl.node.control.request.HazardGate;
 import io.stackctl.plan.Consent;
+import io.stackctl.plan.Planned;
 import io.stackctl.plan.TrustRuleHazards;
 import java.time.Instant;
 import java.util.List;
@@ -51,7 +52,7 @@ final class FederationRequests {
             }
             var added = put(trust.with(
                     new Federation(append(rules, rule), trust.federation().exchangesAt(context.now()))));
-            return new HazardGate(state, context, consent).pass(added, TrustRuleHazards.of(rule), "");
+            return added.with(new Risk(TrustRuleHazards.of(rule), consent, Risk.AcceptedBy.OPTION));
         }
 
         @Override

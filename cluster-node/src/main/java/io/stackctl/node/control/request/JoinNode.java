@@ -11,10 +11,11 @@ import io.stackctl.cluster.RequestResult;
 import io.stackctl.node.control.loop.ContentBudget;
 import io.stackctl.node.control.loop.Request;
 import io.stackctl.node.control.loop.RequestError;
+import io.stackctl.node.control.loop.Risk;
 import io.stackctl.node.limits.NodeLimits;
 import io.stackctl.plan.Consent;
-import io.stackctl.plan.HazardText;
 import io.stackctl.plan.PlainTextHazards;
+import io.stackctl.plan.Planned;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Platform;
 import java.util.List;
@@ -90,12 +91,8 @@ public record JoinNode(
                 context.now());
         // Only the agent stores a data path, once it has found that the host supports one.
         Node expected = newNode.with(description.with(Optional.of(new DataPath(dataPathAddress, 0))), context.now());
-        return new HazardGate(state, context, consent)
-                .pass(
-                        new Planned.Accepted<>(List.of(new Change.PutNode(newNode)), _ -> true),
-                        PlainTextHazards.ofJoin(state, expected),
-                        "",
-                        HazardText::withOptions);
+        return new Planned.Accepted<>(List.of(new Change.PutNode(newNode)), _ -> true)
+                .with(new Risk(PlainTextHazards.ofJoin(state, expected), consent, Risk.AcceptedBy.OPTION));
     }
 
     @Override

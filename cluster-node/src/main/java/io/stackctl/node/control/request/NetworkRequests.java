@@ -6,11 +6,12 @@ import io.stackctl.cluster.RequestId;
 import io.stackctl.cluster.RequestResult;
 import io.stackctl.node.control.loop.Request;
 import io.stackctl.node.control.loop.RequestError;
+import io.stackctl.node.control.loop.Risk;
 import io.stackctl.plan.Consent;
-import io.stackctl.plan.HazardText;
 import io.stackctl.plan.NetworkPlans;
 import io.stackctl.plan.PlainTextHazards;
 import io.stackctl.plan.PlanContext;
+import io.stackctl.plan.Planned;
 import io.stackctl.spec.DnsName;
 import io.stackctl.spec.NetworkSpec;
 import java.util.ArrayList;
@@ -42,14 +43,12 @@ public final class NetworkRequests {
                 case NetworkPlans.Outcome.Refused(var refusal) ->
                     new Planned.Refused<>(PlanRefusals.refusal(List.of(refusal)));
                 case NetworkPlans.Outcome.Accepted(var network, var changes) ->
-                    new HazardGate(state, context, consent.withLabelOf(spec))
-                            .pass(
-                                    new Planned.Accepted<>(
-                                            changes,
-                                            _ -> Optional.of(network.id().value())),
+                    new Planned.Accepted<>(
+                                    changes, _ -> Optional.of(network.id().value()))
+                            .with(new Risk(
                                     PlainTextHazards.ofNewNetworks(state, changes, state.with(changes)),
-                                    "",
-                                    hazards -> HazardText.withLabelOf("network", hazards));
+                                    consent.withLabelOf(spec),
+                                    Risk.AcceptedBy.NETWORK_LABEL));
             };
         }
 

@@ -9,6 +9,7 @@ import io.stackctl.node.control.loop.Request;
 import io.stackctl.node.control.loop.RequestError;
 import io.stackctl.plan.ObjectKind;
 import io.stackctl.plan.PlanStep;
+import io.stackctl.plan.Planned;
 import io.stackctl.release.CommandOrder;
 import io.stackctl.spec.ServiceSpec;
 import java.util.ArrayList;
@@ -57,7 +58,8 @@ public final class OrderedRequests {
                                 "superseded: " + conflict.get()
                                         + ". Nothing was changed. If these files should still be deployed, run the command again"));
             }
-            return remembering(request.plan(state, context), isRelease ? List.of(command) : List.of(), state);
+            return request.plan(state, context)
+                    .mapChanges(changes -> remembering(changes, isRelease ? List.of(command) : List.of(), state));
         }
 
         private Optional<String> conflict(AcceptedCommand command, ClusterState state) {
@@ -123,15 +125,11 @@ public final class OrderedRequests {
                     .limit(CommandOrder.MAX_REMEMBERED)
                     .map(name -> AcceptedCommand.removal(name, start))
                     .toList();
-            return remembering(request.plan(state, context), commands, state);
+            return request.plan(state, context).mapChanges(changes -> remembering(changes, commands, state));
         }
     }
 
-    private static <T> Request.Planned<T> remembering(
-            Request.Planned<T> planned, List<AcceptedCommand> commands, ClusterState state) {
-        if (!(planned instanceof Request.Planned.Accepted<T>(var changes, var reply))) {
-            return planned;
-        }
+    private static List<Change> remembering(List<Change> changes, List<AcceptedCommand> commands, ClusterState state) {
         var all = new ArrayList<>(changes);
         ClusterState draft = state;
         for (AcceptedCommand command : commands) {
@@ -139,6 +137,6 @@ public final class OrderedRequests {
             all.addAll(remembered);
             draft = draft.with(remembered);
         }
-        return new Request.Planned.Accepted<>(all, reply);
+        return all;
     }
 }

@@ -11,14 +11,14 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.SpecVersion;
-import io.stackctl.cluster.Stack;
-import io.stackctl.cluster.StackId;
 import io.stackctl.node.control.loop.Request;
 import io.stackctl.node.control.loop.RequestError;
+import io.stackctl.node.control.loop.Risk;
 import io.stackctl.plan.Consent;
 import io.stackctl.plan.Owners;
 import io.stackctl.plan.PlanContext;
 import io.stackctl.plan.PlanStep;
+import io.stackctl.plan.Planned;
 import io.stackctl.plan.ServicePlans;
 import io.stackctl.plan.StoppedServices;
 import io.stackctl.spec.DnsName;
@@ -29,6 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.Function;
 
 /** Requests that create, update and remove individual services. Rules and messages follow Docker. */
 public final class ServiceRequests {
@@ -72,12 +73,13 @@ public final class ServiceRequests {
                 return invalid("name must be valid as a DNS name component");
             }
             var outcome = ServicePlans.create(state, spec, allowPending, planContext(context));
-            return gated(
-                    planned(outcome, state, Optional.of(spec), false, logins),
+            return planned(
                     outcome,
-                    spec,
-                    partOfDeploy,
-                    gate(state, context, consent, spec));
+                    state,
+                    Optional.of(spec),
+                    false,
+                    logins,
+                    change -> risk(state, spec, change, partOfDeploy, consent));
         }
 
         @Override
@@ -121,9 +123,13 @@ public final class ServiceRequests {
             var outcome = start && live.get().stopped() && !held
                     ? ServicePlans.updateAndStart(state, live.get(), basedOn, spec, allowPending, planContext)
                     : ServicePlans.update(state, live.get(), basedOn, spec, allowPending, planContext);
-            var planned =
-                    planned(recordNoOpUpdate(live.get(), outcome), state, Optional.of(spec), partOfDeploy, logins);
-            return gated(planned, outcome, spec, partOfDeploy, gate(state, context, consent, spec));
+            return planned(
+                    recordNoOpUpdate(live.get(), outcome),
+                    state,
+                    Optional.of(spec),
+                    partOfDeploy,
+                    logins,
+                    change -> risk(state, spec, change, partOfDeploy, consent));
         }
 
         /**
@@ -170,16 +176,14 @@ public final class ServiceRequests {
             var outcome = ServicePlans.rollback(state, live, keepSecrets, planContext(context));
             Optional<ServiceSpec> previous =
                     live.previous().flatMap(version -> state.specs().get(new SpecKey(live.id(), version)));
-            Planned<Result> planned = planned(outcome, state, previous, false, Immutable.emptyMap());
-            if (planned instanceof Planned.Accepted<Result> accepted
-                    && outcome instanceof ServicePlans.Outcome.Accepted change) {
-                return new HazardGate(state, context, consent)
-                        .pass(
-                                accepted,
-                                ServicePlans.rollbackHazards(state, live, change),
-                                Owners.name(state, live.stack()).orElse(""));
-            }
-            return planned;
+            String stack = Owners.name(state, live.stack()).orElse("");
+            return planned(
+                    outcome,
+                    state,
+                    previous,
+                    false,
+                    Immutable.emptyMap(),
+                    change -> new Risk(ServicePlans.rollbackHazards(state, live, change), consent, stack));
         }
 
         @Override
@@ -230,51 +234,36 @@ public final class ServiceRequests {
             ClusterState before,
             Optional<ServiceSpec> requested,
             boolean partOfDeploy,
-            SortedMap<String, SortedMap<String, SealedLogin>> logins) {
+            SortedMap<String, SortedMap<String, SealedLogin>> logins,
+            Function<ServicePlans.Outcome.Accepted, Risk> risk) {
         return switch (outcome) {
             case ServicePlans.Outcome.Refused(var reasons) ->
                 new Request.Planned.Refused<>(PlanRefusals.refusal(reasons));
             case ServicePlans.Outcome.Accepted accepted -> {
                 var warnings = ServicePlans.warnings(before, requested.orElseThrow(), accepted, partOfDeploy);
                 yield new Request.Planned.Accepted<>(
-                        LoginChanges.addTo(before, accepted.changes(), logins),
-                        revision -> new Result(
-                                revision,
-                                Optional.of(accepted.service()),
-                                accepted.steps(),
-                                !accepted.changes().isEmpty(),
-                                warnings));
+                                LoginChanges.addTo(before, accepted.changes(), logins),
+                                revision -> new Result(
+                                        revision,
+                                        Optional.of(accepted.service()),
+                                        accepted.steps(),
+                                        !accepted.changes().isEmpty(),
+                                        warnings))
+                        .with(risk.apply(accepted));
             }
         };
     }
 
-    private static HazardGate gate(ClusterState state, Request.Context context, Consent consent, ServiceSpec spec) {
-        return new HazardGate(state, context, consent.withLabelsOf(List.of(spec)));
-    }
-
-    private static Request.Planned<Result> gated(
-            Request.Planned<Result> planned,
-            ServicePlans.Outcome outcome,
+    private static Risk risk(
+            ClusterState before,
             ServiceSpec spec,
+            ServicePlans.Outcome.Accepted change,
             boolean partOfDeploy,
-            HazardGate gate) {
-        if (planned instanceof Request.Planned.Accepted<Result> accepted
-                && outcome instanceof ServicePlans.Outcome.Accepted change) {
-            String stack = Owners.name(gate.before(), change.service().stack())
-                    .orElseGet(() -> spec.labels().getOrDefault(Namespace.LABEL, ""));
-            var hazards = ServicePlans.hazards(gate.before(), spec, change, partOfDeploy);
-            if (partOfDeploy
-                    && !hazards.isEmpty()
-                    && Owners.stack(gate.before(), stack).isEmpty()) {
-                // This call begins the stack, which must exist to record the consent.
-                var changes = new ArrayList<>(accepted.changes());
-                changes.add(new Change.PutStack(
-                        new Stack(new StackId(gate.context().ids().next()), stack, List.of(), false)));
-                return gate.pass(new Request.Planned.Accepted<>(changes, accepted.reply()), hazards, stack);
-            }
-            return gate.pass(accepted, hazards, stack);
-        }
-        return planned;
+            Consent consent) {
+        String stack = Owners.name(before, change.service().stack())
+                .orElseGet(() -> spec.labels().getOrDefault(Namespace.LABEL, ""));
+        return new Risk(
+                ServicePlans.hazards(before, spec, change, partOfDeploy), consent.withLabelsOf(List.of(spec)), stack);
     }
 
     private static Request.Planned<Result> unknownServiceRefusal(ClusterState state, String nameOrId) {

@@ -11,6 +11,7 @@ import io.stackctl.node.control.loop.CronEvaluator;
 import io.stackctl.node.control.loop.RandomIds;
 import io.stackctl.node.control.loop.Request;
 import io.stackctl.node.control.loop.RequestError;
+import io.stackctl.node.control.loop.Risk;
 import io.stackctl.plan.Checkout;
 import io.stackctl.plan.Consent;
 import io.stackctl.plan.Contents;
@@ -107,12 +108,13 @@ public final class StackRequests {
             }
             var planContext =
                     new PlanContext(context.now(), context.ids(), author, message, gitRevision, origin, checkout);
-            var gate = new HazardGate(
-                    state, context, new Consent(options.accepted(), author).withLabelsOf(stack.services()));
+
             return planned(
                     withObservedHazards(
                             StackPlanner.deploy(state, effectiveStack(state), options, contents, planContext)),
-                    gate,
+                    state,
+                    context.now(),
+                    new Consent(options.accepted(), author).withLabelsOf(stack.services()),
                     logins);
         }
 
@@ -160,23 +162,23 @@ public final class StackRequests {
 
     private static Request.Planned<Deployed> planned(
             io.stackctl.plan.Planned planned,
-            HazardGate gate,
+            ClusterState before,
+            Instant now,
+            Consent consent,
             SortedMap<String, SortedMap<String, SealedLogin>> logins) {
-        ClusterState before = gate.before();
+
         return switch (planned) {
             case io.stackctl.plan.Planned.Refused(var reasons) ->
                 new Request.Planned.Refused<>(PlanRefusals.refusal(reasons));
             case io.stackctl.plan.Planned.Accepted(var plan) ->
-                gate.pass(
-                        new Request.Planned.Accepted<>(
+                new Request.Planned.Accepted<>(
                                 LoginChanges.addTo(before, plan.changes(), logins),
                                 revision -> new Deployed(
                                         revision,
                                         Optional.of(plan),
-                                        Optional.of(before.restoredAs(before.revision(), gate.now())),
-                                        Optional.empty())),
-                        plan.hazards(),
-                        plan.stack());
+                                        Optional.of(before.restoredAs(before.revision(), now)),
+                                        Optional.empty()))
+                        .with(new Risk(plan.hazards(), consent, plan.stack()));
         };
     }
 
@@ -203,7 +205,9 @@ public final class StackRequests {
             var planContext = new PlanContext(context.now(), context.ids(), author, message, Optional.empty());
             return planned(
                     StackRollback.forIntent(state, stack, intent, options, planContext),
-                    new HazardGate(state, context, new Consent(options.accepted(), author)),
+                    state,
+                    context.now(),
+                    new Consent(options.accepted(), author),
                     Immutable.emptyMap());
         }
 

@@ -11,6 +11,7 @@ import io.stackctl.cluster.Grant;
 import io.stackctl.cluster.RequestId;
 import io.stackctl.cluster.Trust;
 import io.stackctl.cluster.TrustRule;
+import io.stackctl.node.control.loop.HazardGate;
 import io.stackctl.node.control.loop.RandomIds;
 import io.stackctl.node.control.loop.Request;
 import io.stackctl.node.trust.JoinToken;
@@ -49,7 +50,7 @@ class FederationRequestsTest {
 
     /** Applies the request, and returns its refusal or an empty string. */
     private <T> String query(Request<T> request) {
-        return switch (request.plan(state, new Request.Context(now, new RandomIds()))) {
+        return switch (HazardGate.decide(request, state, new Request.Context(now, new RandomIds()))) {
             case Request.Planned.Refused<T>(var refusal) -> refusal.message();
             case Request.Planned.Accepted<T>(var changes, var _) -> {
                 state = state.with(changes);

@@ -6,6 +6,7 @@ import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterSettings;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.RequestId;
+import io.stackctl.node.control.loop.HazardGate;
 import io.stackctl.node.control.loop.Request;
 import io.stackctl.node.store.UnlockKey;
 import java.time.Instant;
@@ -47,7 +48,7 @@ class ClusterRequestsTest {
                 Optional.empty(),
                 logs,
                 images);
-        return switch (request.plan(with(before), new Request.Context(Instant.EPOCH, () -> "id"))) {
+        return switch (HazardGate.decide(request, with(before), new Request.Context(Instant.EPOCH, () -> "id"))) {
             case Request.Planned.Refused<?>(var why) -> why.message();
             case Request.Planned.Accepted<?> accepted -> {
                 var after = with(before).with(accepted.changes()).settings();
@@ -72,7 +73,7 @@ class ClusterRequestsTest {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty());
-        return switch (request.plan(with(before), new Request.Context(Instant.EPOCH, () -> "id"))) {
+        return switch (HazardGate.decide(request, with(before), new Request.Context(Instant.EPOCH, () -> "id"))) {
             case Request.Planned.Refused<?>(var why) -> why.message();
             case Request.Planned.Accepted<?> accepted -> {
                 var after = with(before);
