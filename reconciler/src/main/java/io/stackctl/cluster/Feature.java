@@ -9,7 +9,10 @@ public enum Feature {
     OBSERVED_STORAGE(15),
 
     /** The cluster remembers the files of each stack, and the differences between its deploys that were accepted. */
-    DEPLOY_RECORDS(15);
+    DEPLOY_RECORDS(15),
+
+    /** The cluster remembers the consent to leave a service stopped. */
+    CONFIRMED_STOPS(15);
 
     /** The format of 2.0.0, the oldest release whose daemons and CLIs work with this one. Data of every earlier format still opens. */
     public static final int MINIMUM_FORMAT = 14;

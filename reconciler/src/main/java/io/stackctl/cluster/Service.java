@@ -160,13 +160,13 @@ public record Service(
         return ServiceCopy.of(this).previous(Optional.of(other)).build();
     }
 
-    /** Stops the service: it has no tasks until it is started again. */
+    /** Stops the service: it has no tasks until it is started again. If a user has stopped it, that stop continues. */
     public Service stopped(Progress newProgress, Instant at) {
         return ServiceCopy.of(this)
                 .progress(newProgress)
                 .updatedAt(at)
                 .stopped(true)
-                .stopCause(StopCause.BY_USER)
+                .stopCause(isStoppedByUser() ? stopCause : StopCause.BY_USER)
                 .build();
     }
 

@@ -2,6 +2,7 @@ package io.stackctl.plan;
 
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Feature;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.StackId;
 import io.stackctl.cluster.StackRevision;
@@ -19,6 +20,8 @@ import java.util.stream.Stream;
 
 /** The rule that a deploy or a rollback leaves a service stopped if a user has stopped it, and its exceptions. */
 public final class StoppedServices {
+    private static final StopCause CONFIRMED = new StopCause.ByUser(true);
+
     private StoppedServices() {}
 
     static boolean isWhollyStopped(ClusterState state, StackId stack) {
@@ -123,6 +126,7 @@ public final class StoppedServices {
         return staying(draft)
                 .filter(PlannedService::changesVersion)
                 .flatMap(planned -> hazard(
+                        planned.after(),
                         planned.spec(),
                         stack,
                         "To start it with the release, write `up` in place of `deploy`, which starts every stopped service, or deploy it with: --service "
@@ -137,7 +141,20 @@ public final class StoppedServices {
                 .flatMap(id -> members(state, id))
                 .map(state::spec)
                 .toList();
-        return hazard(wanted, stack, "To have it running, first run: stackctl start " + live.name());
+        return hazard(live, wanted, stack, "To have it running, first run: stackctl start " + live.name());
+    }
+
+    /** Stores the consent with each stop that the hazards name, so that it lasts until the service starts. */
+    public static List<Change> confirm(ClusterState state, List<Hazard> accepted) {
+        if (!Feature.CONFIRMED_STOPS.existsIn(state.settings().format())) {
+            return List.of();
+        }
+        return accepted.stream()
+                .filter(hazard -> hazard.kind() == Hazard.Kind.STOPPED)
+                .flatMap(hazard -> Owners.service(state, hazard.subject()).stream())
+                .filter(Service::isStoppedByUser)
+                .<Change>map(service -> new Change.PutService(service.withStopCause(CONFIRMED)))
+                .toList();
     }
 
     private static Stream<PlannedService> staying(PlanDraft draft) {
@@ -146,8 +163,11 @@ public final class StoppedServices {
     }
 
     /** A stopped service has no task that could show whether it listens, so it is assumed to. */
-    private static Optional<Hazard> hazard(ServiceSpec service, List<ServiceSpec> stack, String remedy) {
-        if (service.schedule().isPresent() || !ServiceClients.exist(service, /* listens= */ true, stack)) {
+    private static Optional<Hazard> hazard(
+            Service stopped, ServiceSpec service, List<ServiceSpec> stack, String remedy) {
+        if (stopped.stopCause().equals(CONFIRMED)
+                || service.schedule().isPresent()
+                || !ServiceClients.exist(service, /* listens= */ true, stack)) {
             return Optional.empty();
         }
         return Optional.of(new Hazard(

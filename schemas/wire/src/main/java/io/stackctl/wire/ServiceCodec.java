@@ -49,7 +49,7 @@ public final class ServiceCodec {
         service.canary().ifPresent(message::setCanary);
         service.recreatedIn().ifPresent(version -> message.setRecreatedIn(version.value()));
         switch (service.stopCause()) {
-            case StopCause.ByUser _ -> {}
+            case StopCause.ByUser(boolean confirmed) -> message.setStopConfirmed(confirmed);
             case StopCause.LeftFile(long revision) -> message.setLeftFileIn(revision);
             case StopCause.AwaitsDeploy _ -> message.setAwaitsDeploy(true);
         }
@@ -103,7 +103,9 @@ public final class ServiceCodec {
         if (message.hasLeftFileIn()) {
             return new StopCause.LeftFile(message.getLeftFileIn());
         }
-        return message.getAwaitsDeploy() ? new StopCause.AwaitsDeploy() : StopCause.BY_USER;
+        return message.getAwaitsDeploy()
+                ? new StopCause.AwaitsDeploy()
+                : new StopCause.ByUser(message.getStopConfirmed());
     }
 
     private static ProgressMessage progress(Progress progress) {

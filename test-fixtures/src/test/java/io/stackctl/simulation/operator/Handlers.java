@@ -56,6 +56,7 @@ public final class Handlers {
     private final World world;
     private String refusal = "";
     private int requests;
+    private List<String> consent = List.of();
 
     public Handlers(World world) {
         this.world = world;
@@ -90,6 +91,13 @@ public final class Handlers {
         return apply(planned);
     }
 
+    /** Runs the commands as with {@code --accept} for the token. */
+    public void accepting(String token, Runnable commands) {
+        consent = List.of(token);
+        commands.run();
+        consent = List.of();
+    }
+
     /** Like {@link #query}, but accepts only the hazards that the request itself names. */
     public <T> Optional<T> queryOnce(Request<T> request) {
         return apply(plan(request));
@@ -116,7 +124,9 @@ public final class Handlers {
 
     <T> Request.Decision<T> plan(Request<T> request) {
         return HazardGate.decide(
-                request, world.leader.withPendingRequests(), new Request.Context(world.now, world.leader::newId));
+                consent.isEmpty() ? request : NestedRequests.accepting(request, consent),
+                world.leader.withPendingRequests(),
+                new Request.Context(world.now, world.leader::newId));
     }
 
     private <T> Optional<T> apply(Request.Decision<T> planned) {

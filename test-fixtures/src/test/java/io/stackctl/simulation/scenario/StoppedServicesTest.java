@@ -3,6 +3,8 @@ package io.stackctl.simulation.scenario;
 import static io.stackctl.simulation.scenario.ReleaseSteps.file;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stackctl.cluster.Change;
+import io.stackctl.cluster.Feature;
 import io.stackctl.cluster.Service;
 import io.stackctl.plan.ServiceOperations.Operation;
 import io.stackctl.report.Verdict;
@@ -128,5 +130,69 @@ class StoppedServicesTest {
                 .map(Service::name)
                 .sorted()
                 .toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", " lifecycle", " pre-deploy=good"})
+    void leavingAServiceStoppedIsAcceptedOnceForEachStop(String options) {
+        stopWeb(options);
+        accept(release(2, options));
+        steps.accepted(new OperatorCommand.ChangeLeader());
+
+        steps.accepted(release(3, options));
+        steps.outcome();
+        assertThat(steps.deploy("web good:4 port=8080" + options, "worker broken:4"))
+                .isInstanceOf(Verdict.RolledBack.class);
+        steps.accepted(new OperatorCommand.Rollback("a", 1));
+        steps.outcome();
+        operate(Operation.STOP, "web");
+        steps.accepted(release(5, options));
+        steps.outcome();
+        dockerDeploy("web good:6 port=8080", "worker good:6");
+        assertThat(steps.services()).contains("a_web good:6 x2");
+        assertThat(stopped()).containsExactly("a_web");
+
+        operate(Operation.START, "web");
+        operate(Operation.STOP, "web");
+        assertThat(steps.refused(release(7, options))).contains("stopped:a_web");
+    }
+
+    @Test
+    void theConsentOfDockerStackDeployIsRememberedToo() {
+        stopWeb("");
+        steps.scenario.operator.handlers.accepting(
+                "stopped:a_web", () -> dockerDeploy("web good:2 port=8080", "worker good:2"));
+
+        dockerDeploy("web good:3 port=8080", "worker good:3");
+
+        assertThat(steps.services()).contains("a_web good:3 x2");
+        assertThat(stopped()).containsExactly("a_web");
+    }
+
+    @Test
+    void aClusterOfAnEarlierFormatAsksAtEveryRelease() {
+        steps.world.leader.request(
+                new Change.PutSettings(steps.world.state.settings().withFormat(Feature.MINIMUM_FORMAT)));
+        stopWeb("");
+        accept(release(2, ""));
+
+        assertThat(steps.refused(release(3, ""))).contains("stopped:a_web");
+    }
+
+    private void stopWeb(String options) {
+        steps.accepted(release(1, options));
+        steps.outcome();
+        operate(Operation.STOP, "web");
+    }
+
+    private static OperatorCommand.Deploy release(int version, String options) {
+        return ReleaseSteps.deploy(
+                file("a", "web good:" + version + " port=8080" + options, "worker good:" + version), 0);
+    }
+
+    private void accept(OperatorCommand.Deploy release) {
+        assertThat(steps.refused(release)).contains("stopped:a_web");
+        steps.scenario.operator.handlers.accepting("stopped:a_web", () -> steps.accepted(release));
+        steps.outcome();
     }
 }

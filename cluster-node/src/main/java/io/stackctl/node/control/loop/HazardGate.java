@@ -7,6 +7,7 @@ import io.stackctl.node.control.loop.Request.Planned;
 import io.stackctl.plan.Hazard;
 import io.stackctl.plan.HazardText;
 import io.stackctl.plan.Owners;
+import io.stackctl.plan.StoppedServices;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,6 +40,7 @@ public final class HazardGate {
     private static List<Change> withConsent(ClusterState before, List<Change> changes, Risk risk, Instant now) {
         ClusterState after = before.with(changes);
         var all = new ArrayList<>(changes);
+        all.addAll(StoppedServices.confirm(after, risk.hazards()));
         Owners.stack(after, risk.stack()).ifPresent(stack -> {
             var acceptances = new ArrayList<>(stack.acceptances());
             acceptances.add(new Acceptance(now, risk.consent().author(), "", HazardText.tokens(risk.hazards())));
