@@ -9,11 +9,16 @@ final class BackupHazards {
 
     static List<Hazard> of(PlanDraft draft) {
         return BackupRemovals.omissions(draft.state(), draft.changes).stream()
-                .map(omission -> new Hazard(
-                        Hazard.Kind.BACKUP,
-                        omission.name(),
-                        omission.harm(),
-                        List.of("To keep the backups as they are, restore its x-backup")))
+                .map(omission ->
+                        new Hazard(Hazard.Kind.BACKUP, omission.name(), omission.harm(), List.of(remedy(omission))))
                 .toList();
+    }
+
+    /** A dump's command may hold a password, which must not reach a pipeline's log. */
+    private static String remedy(BackupRemovals.Omission omission) {
+        return omission.policy().command().isEmpty()
+                ? "To keep the backups as they are, restore its key:  " + ComposeLines.backup(omission.policy())
+                : "To keep the backups as they are, restore its x-backup. To see it among the labels, run:  stackctl service inspect "
+                        + omission.service();
     }
 }

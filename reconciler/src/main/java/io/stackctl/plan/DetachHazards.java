@@ -7,12 +7,14 @@ import io.stackctl.plan.DataLosses.Finding;
 import io.stackctl.spec.AnonymousVolumeName;
 import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.MountSpec;
+import io.stackctl.spec.Namespace;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.archive.ArchiveConfigs;
 import io.stackctl.text.ImageName;
 import io.stackctl.volume.VolumeMount;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Decides which {@link DataLosses} need consent: those of written data that the request has not already given up. */
 final class DetachHazards {
@@ -48,7 +50,7 @@ final class DetachHazards {
         return heir.filter(spec -> live.isPresent()
                         ? finding.loss().kind() == DataLoss.Kind.HIDDEN || !keepsStorage(live.get(), spec, data)
                         : !continuesEarlierService(spec, data))
-                .map(spec -> describe(spec, finding.loss()));
+                .map(spec -> describe(live, spec, finding.loss()));
     }
 
     /** The new service that takes the place of a pruned one. If there is none, pruning is consent enough. */
@@ -121,7 +123,7 @@ final class DetachHazards {
                                 .isPresent());
     }
 
-    private Hazard describe(ServiceSpec spec, DataLosses.Unreachable loss) {
+    private Hazard describe(Optional<ServiceSpec> live, ServiceSpec spec, DataLosses.Unreachable loss) {
         MountContent data = loss.data();
         String volume = data.volume();
         if (loss.kind() == DataLoss.Kind.HIDDEN) {
@@ -129,7 +131,8 @@ final class DetachHazards {
                     volume,
                     spec.name() + " would get a new mount at " + loss.path() + ", which hides any files that volume "
                             + volume + " has there",
-                    "To keep the data, remove that mount, or copy the files into it first");
+                    List.of("To keep the data, remove that mount, or copy the files into it first. To save them, run:  "
+                            + DiscardedVolumes.copyCommand(live.orElse(spec).name(), loss.path())));
         }
         Optional<MountContent> replacement = replacement(spec, data);
         if (replacement.isEmpty()) {
@@ -137,7 +140,7 @@ final class DetachHazards {
             return hazard(
                     volume,
                     spec.name() + " would no longer find its data" + place + "; it is in " + volume,
-                    restoreMount(data));
+                    restoreMount(live, data));
         }
         String other = replacement.get().volume();
         boolean empty = replacement.get().transferable() && !isRecorded(other);
@@ -147,8 +150,8 @@ final class DetachHazards {
                         + volume,
                 keyInFile(spec, other)
                         .filter(_ -> empty && data.transferable())
-                        .map(key -> "To keep the data, write:  " + key + ": {name: " + volume + "}")
-                        .orElseGet(() -> restoreMount(data)));
+                        .map(key -> List.of("To keep the data, write:  " + key + ": {name: " + volume + "}"))
+                        .orElseGet(() -> restoreMount(live, data)));
     }
 
     /** The one volume that takes the place of the data. The path of a removed service's data is unknown. */
@@ -184,15 +187,32 @@ final class DetachHazards {
                 : Optional.empty();
     }
 
-    private static String restoreMount(MountContent data) {
-        if (data.target().isEmpty()) {
-            return "To keep the data, mount " + data.volume() + " again";
+    private static List<String> restoreMount(Optional<ServiceSpec> live, MountContent data) {
+        MountSpec mount = live.flatMap(spec -> mountAt(spec, data.target())).orElse(null);
+        String advice = "To keep the data, leave the mount at " + data.target() + " as it was:  ";
+        if (mount instanceof MountSpec.Bind bind) {
+            return List.of(advice + ComposeLines.bind(bind.source(), bind.target()));
         }
-        return "To keep the data, leave the mount at " + data.target() + " as it was";
+        if (!(mount instanceof MountSpec.Volume volume)) {
+            return List.of("To keep the data, mount " + data.volume()
+                    + " again. To see where it is, run:  stackctl volume inspect "
+                    + DiscardedVolumes.quoted(data.volume()));
+        }
+        ServiceSpec spec = live.orElseThrow();
+        // A mount without a name in the file has a generated one here.
+        MountSpec.Volume written =
+                spec.container().mounts().contains(volume) ? volume : MountSpec.Volume.anonymous(volume.target());
+        String stack = Namespace.of(spec).orElse("");
+        return Stream.concat(
+                        Stream.of(advice + ComposeLines.mount(stack, written)),
+                        ComposeLines.declaration(stack, written)
+                                .map(entry -> "The top-level volumes must declare it, as in:  " + entry)
+                                .stream())
+                .toList();
     }
 
-    private static Hazard hazard(String volume, String harm, String remedy) {
-        return new Hazard(Hazard.Kind.DETACH, volume, harm, List.of(remedy));
+    private static Hazard hazard(String volume, String harm, List<String> remedies) {
+        return new Hazard(Hazard.Kind.DETACH, volume, harm, remedies);
     }
 
     private static Optional<MountSpec> mountAt(ServiceSpec spec, String path) {

@@ -98,8 +98,13 @@ final class DiscardedVolumes {
                         "",
                         List.copyOf(path.getValue()),
                         cause,
-                        "stackctl cp " + quoted(live.name() + ":" + path.getKey()) + " ."))
+                        copyCommand(live.name(), path.getKey())))
                 .toList();
+    }
+
+    /** The command that saves the files of a service or a replica in the current directory. */
+    static String copyCommand(String source, String path) {
+        return "stackctl cp " + quoted(source + ":" + path) + " .";
     }
 
     /**

@@ -9,7 +9,7 @@ import java.util.Locale;
  *
  * @param subject what is harmed, such as a volume's name; characters that a token cannot hold are replaced
  * @param harm what would happen, as one line that contains no secret
- * @param remedies the ways to avoid the harm, one line each
+ * @param remedies the ways to avoid the harm, one line each. The first command or line to paste is a harmless one
  */
 public record Hazard(Kind kind, String subject, String harm, List<String> remedies) {
     /** The kinds of harm. Their names are part of the tokens, which users keep in scripts and files. */

@@ -61,7 +61,9 @@ public final class HostDataHazards {
                                         service.name() + " would move without its data in " + files.storage() + " on "
                                                 + VolumeReasons.name(state, from)
                                                 + ", which you must copy yourself",
-                                        List.of()))))
+                                        List.of("To save the files first, run:  "
+                                                + DiscardedVolumes.copyCommand(
+                                                        service.name() + "." + claim.slot(), files.target()))))))
                 .distinct()
                 .toList();
     }
@@ -82,7 +84,8 @@ public final class HostDataHazards {
         }
         Optional<String> remedy = isKept(mount, wanted)
                 ? moveOfDistantVolume(state, live, mount, wanted)
-                : Optional.of("leave the mount at " + mount.target() + " as it was");
+                : Optional.of("leave the mount at " + mount.target() + " as it was:  "
+                        + ComposeLines.bind(mount.source(), mount.target()));
         return remedy.map(advice -> new Hazard(
                 Hazard.Kind.DETACH,
                 mount.source(),

@@ -39,8 +39,9 @@ final class LostRuns {
                     Hazard.Kind.RERUN,
                     source(),
                     description() + ", so a second run would overlap with it",
-                    List.of("Wait for the node. If it is switched off and will not return, run:  stackctl node rm "
-                            + hostname));
+                    List.of(
+                            "Wait until this shows the node as ready:  stackctl node ls",
+                            "If it is switched off and will not return, run:  stackctl node rm " + hostname));
         }
     }
 

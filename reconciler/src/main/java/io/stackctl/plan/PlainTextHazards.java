@@ -1,6 +1,7 @@
 package io.stackctl.plan;
 
 import io.stackctl.cluster.Change;
+import io.stackctl.cluster.ClusterSettings;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Network;
 import io.stackctl.cluster.NetworkEncryption;
@@ -8,6 +9,7 @@ import io.stackctl.cluster.Node;
 import io.stackctl.cluster.PlainNetworks;
 import io.stackctl.cluster.PublicAddresses;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** Finds the changes that would begin to send traffic between tasks across public addresses in plain text. */
 public final class PlainTextHazards {
@@ -37,7 +39,8 @@ public final class PlainTextHazards {
                     network,
                     harm + "service " + publisher.get().name() + " publishes UDP port "
                             + state.settings().wireguardPort() + ", which WireGuard needs",
-                    List.of("To encrypt it, choose another port:  stackctl swarm update --wireguard-port PORT"));
+                    List.of("To encrypt it, choose another port:  stackctl swarm update --wireguard-port "
+                            + freePort(state)));
         }
         List<String> nodes = NetworkEncryption.nodesWithoutWireguard(state).stream()
                 .map(node -> node.description().hostname())
@@ -46,7 +49,16 @@ public final class PlainTextHazards {
                 Hazard.Kind.EXPOSE,
                 network,
                 harm + (nodes.isEmpty() ? "no node has reported WireGuard" : "WireGuard is missing on " + list(nodes)),
-                List.of("To encrypt it, install wireguard-tools on each node, which needs Linux 5.6 or newer"));
+                List.of(
+                        "To encrypt it, install wireguard-tools on each node, which needs Linux 5.6 or newer. On Debian or Ubuntu, run:  sudo apt-get install wireguard-tools"));
+    }
+
+    private static int freePort(ClusterState state) {
+        return IntStream.iterate(ClusterSettings.WIREGUARD_PORT, port -> port + 1)
+                .filter(port -> port != state.settings().dataPathPort()
+                        && DataPathCheck.ofPort(state, port).isEmpty())
+                .findFirst()
+                .orElseThrow();
     }
 
     /**

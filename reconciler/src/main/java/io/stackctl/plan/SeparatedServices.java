@@ -50,7 +50,7 @@ final class SeparatedServices {
         ClusterState placed = NewVolumeCopies.record(draft, after);
         return pairs.values().stream()
                 .filter(pair -> copies(placed, pair.volume()) > 1)
-                .map(SeparatedServices::hazard)
+                .map(pair -> hazard(pair, after))
                 .toList();
     }
 
@@ -85,14 +85,18 @@ final class SeparatedServices {
         return state.volumes().get(volume).map(known -> known.nodes().size()).orElse(0);
     }
 
-    private static Hazard hazard(Pair pair) {
+    private static Hazard hazard(Pair pair, ClusterState state) {
         return new Hazard(
                 Hazard.Kind.SPLIT,
                 pair.volume(),
                 pair.changed().name() + " and " + pair.other().name() + " would use separate copies of volume "
                         + pair.volume() + ", because no node meets the constraints of both",
                 List.of(
-                        "To share the data, constrain them to one node, or use a volume driver for shared storage",
+                        "To share the data, use a volume driver for shared storage, or give both only this constraint:  "
+                                + SplitHazards.constraintToHome(
+                                        state,
+                                        pair.volume(),
+                                        Constraints.all(pair.other().placement().constraints())),
                         "If each service keeps its own data, give each its own volume"));
     }
 }

@@ -17,11 +17,14 @@ import io.stackctl.volume.VolumeAffinity;
 import io.stackctl.volume.VolumeMount;
 import io.stackctl.volume.VolumeScheduler;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Finds the volumes of which a change would give a service's replicas separate copies for the first time. A replica stays
@@ -52,7 +55,7 @@ final class SplitHazards {
                 .filter(candidate -> !storage.isShared(record(after, candidate.volume())))
                 .filter(candidate -> record(after, candidate.volume()).nodes().size() <= 1)
                 .filter(candidate -> maySplit(candidate, after, placed, scheduler))
-                .map(SplitHazards::hazard)
+                .map(candidate -> hazard(candidate, after))
                 .toList();
     }
 
@@ -150,7 +153,7 @@ final class SplitHazards {
         return spec.mode() instanceof Mode.Replicated(int replicas) ? replicas : 0;
     }
 
-    private static Hazard hazard(Candidate candidate) {
+    private static Hazard hazard(Candidate candidate, ClusterState state) {
         return new Hazard(
                 Hazard.Kind.SPLIT,
                 candidate.volume(),
@@ -158,7 +161,27 @@ final class SplitHazards {
                         + candidate.spec().name() + " would use separate copies of volume " + candidate.volume()
                         + ", one on each node",
                 List.of(
-                        "To share the data, constrain the service to one node, or use a volume driver for shared storage",
+                        "To share the data, use a volume driver for shared storage, or "
+                                + (candidate.spec().placement().maxReplicasPerNode() > 0
+                                        ? "remove max_replicas_per_node and "
+                                        : "")
+                                + "add the constraint:  "
+                                + constraintToHome(
+                                        state,
+                                        candidate.volume(),
+                                        Constraints.allowed(candidate.spec().placement())),
                         "If each replica keeps its own data, set max_replicas_per_node: 1; for a cache, set x-disposable: true"));
+    }
+
+    /** The constraint to the node that has the volume's data, or else to one of the eligible nodes, preferably a ready one. */
+    static String constraintToHome(ClusterState state, String volume, Predicate<Node> eligible) {
+        Stream<Node> holders = record(state, volume).nodes().stream().flatMap(id -> state.nodes().get(id).stream());
+        Stream<Node> others = state.nodes()
+                .values()
+                .filter(eligible)
+                .sorted(Comparator.comparing(node ->
+                        node.status().state() != Node.State.READY || node.availability() != Node.Availability.ACTIVE));
+        return ComposeLines.constraint(
+                state, Stream.concat(holders, others).findFirst().orElseThrow());
     }
 }

@@ -129,8 +129,10 @@ public final class StoppedServices {
                         planned.after(),
                         planned.spec(),
                         stack,
-                        "To start it with the release, write `up` in place of `deploy`, which starts every stopped service, or deploy it with: --service "
-                                + draft.shortName(planned.spec().name()))
+                        List.of(
+                                "To start only this service with its new definition, first deploy with:  --service "
+                                        + draft.shortName(planned.spec().name()),
+                                "To start every stopped service with the release, write `up` in place of `deploy`"))
                         .stream())
                 .toList();
     }
@@ -141,7 +143,7 @@ public final class StoppedServices {
                 .flatMap(id -> members(state, id))
                 .map(state::spec)
                 .toList();
-        return hazard(live, wanted, stack, "To have it running, first run: stackctl start " + live.name());
+        return hazard(live, wanted, stack, List.of("To have it running, first run: stackctl start " + live.name()));
     }
 
     /** Stores the consent with each stop that the hazards name, so that it lasts until the service starts. */
@@ -164,7 +166,7 @@ public final class StoppedServices {
 
     /** A stopped service has no task that could show whether it listens, so it is assumed to. */
     private static Optional<Hazard> hazard(
-            Service stopped, ServiceSpec service, List<ServiceSpec> stack, String remedy) {
+            Service stopped, ServiceSpec service, List<ServiceSpec> stack, List<String> remedies) {
         if (stopped.stopCause().equals(CONFIRMED)
                 || service.schedule().isPresent()
                 || !ServiceClients.exist(service, /* listens= */ true, stack)) {
@@ -174,6 +176,6 @@ public final class StoppedServices {
                 Hazard.Kind.STOPPED,
                 service.name(),
                 service.name() + " would get its new definition but stay stopped, although it has clients",
-                List.of(remedy)));
+                remedies));
     }
 }

@@ -30,8 +30,10 @@ public final class BackupRemovals {
      * A volume, mount or dump that loses its policy.
      *
      * @param name {@code VOLUME}, {@code SERVICE:TARGET} or {@code SERVICE:dump}
+     * @param service a service that uses it
+     * @param policy the policy that it has now
      */
-    public record Omission(String name, String harm) {}
+    public record Omission(String name, String harm, String service, BackupPolicy policy) {}
 
     /** The stack is part of the identity, because one stack's labels do not protect another stack's volume. */
     private record Subject(String stack, String name, String text, boolean isDump) {
@@ -72,13 +74,19 @@ public final class BackupRemovals {
         if (changed.isEmpty()) {
             return List.of();
         }
-        return specs(after, after.services().values())
-                .flatMap(BackupRemovals::subjects)
-                .filter(subject -> changed.containsKey(subject))
-                .distinct()
-                .sorted(Subject.ORDER)
-                .map(subject -> new Omission(subject.name(), harm(after, subject)))
-                .toList();
+        var omissions = new TreeMap<Subject, Omission>(Subject.ORDER);
+        specs(after, after.services().values())
+                .forEach(spec -> subjects(spec)
+                        .filter(subject -> changed.containsKey(subject))
+                        .forEach(subject -> omissions.putIfAbsent(
+                                subject,
+                                new Omission(
+                                        subject.name(),
+                                        harm(after, subject),
+                                        spec.name(),
+                                        PolicyLabel.policies(changed.getOrDefault(subject, List.of()))
+                                                .getFirst()))));
+        return List.copyOf(omissions.values());
     }
 
     private static String harm(ClusterState state, Subject subject) {

@@ -182,6 +182,12 @@ class ExposureTest {
         StackSpec game = Specs.stack("shop", Specs.ports(SHOP.services().getFirst(), port));
         assertThat(deploys.accepted(game, Deploys.PLAIN).hazards().getFirst().harm())
                 .contains("shop_web publishes UDP port 4788");
+        assertThat(deploys.accepted(game, Deploys.PLAIN)
+                        .hazards()
+                        .getFirst()
+                        .remedies()
+                        .getFirst())
+                .endsWith("--wireguard-port 4790");
 
         deploy(SHOP);
         assertThat(deploys.refused(game)).singleElement().asString().contains("--wireguard-port");

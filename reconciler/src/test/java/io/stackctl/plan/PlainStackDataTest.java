@@ -692,6 +692,8 @@ class PlainStackDataTest {
                 Deploys.PLAIN);
 
         assertThat(HazardText.tokens(plan.hazards())).isEqualTo(hazardous ? List.of("detach:/srv/db") : List.of());
+        assertThat(plan.hazards())
+                .allMatch(hazard -> hazard.remedies().getFirst().endsWith(":  - /srv/db:/data"));
     }
 
     @Test

@@ -29,27 +29,20 @@ class RecommendedCommandsTest {
             "(daemon|does|into|is|message|rule|supports|that|was|raft data|key id|\\w+ key|version 1)( .*)?");
 
     /** Values for the expressions that are part of a command's syntax. */
-    private static final Map<String, String> SAMPLES = Map.of(
-            "AttachContainerCommand.java:action.flag",
-            "--network-add",
-            "ContentCommands.java:noun",
-            "secret",
-            "DiscardedVolumes.java:quoted(live.name() + \":\" + path.getKey())",
-            "db:/data",
-            "ManagerSelection.java:host",
-            "ssh://m1",
-            "ProjectLifecycle.java:shortName(spec, stack)",
-            "web",
-            "RecoveryPlan.java:snapshot.shortId()",
-            "12345678",
-            "RollbackText.java:id",
-            "12345678",
-            "RunTemplate.java:service.shortName()",
-            "web",
-            "SwarmCalls.java:command",
-            "init",
-            "WritableUploadLosses.java:DiscardedVolumes.quoted(upload.service() + \".SLOT:\" + upload.path())",
-            "web.1:/data");
+    private static final Map<String, String> SAMPLES = Map.ofEntries(
+            Map.entry("AttachContainerCommand.java:action.flag", "--network-add"),
+            Map.entry("ContentCommands.java:noun", "secret"),
+            Map.entry("DiscardedVolumes.java:quoted(source + \":\" + path)", "db:/data"),
+            Map.entry("ManagerSelection.java:host", "ssh://m1"),
+            Map.entry("PlainTextHazards.java:freePort(state)", "4790"),
+            Map.entry("ProjectLifecycle.java:shortName(spec, stack)", "web"),
+            Map.entry("RecoveryPlan.java:snapshot.shortId()", "12345678"),
+            Map.entry("RollbackText.java:id", "12345678"),
+            Map.entry("RunTemplate.java:service.shortName()", "web"),
+            Map.entry("SwarmCalls.java:command", "init"),
+            Map.entry(
+                    "WritableUploadLosses.java:DiscardedVolumes.quoted(upload.service() + \".SLOT:\" + upload.path())",
+                    "web.1:/data"));
 
     private static final Map<String, String> PLACEHOLDERS =
             Map.of("ADDRESS", "192.0.2.1", "PORT", "4790", "REVISION", "2", "RANGE", "10.99.0.0/16");

@@ -76,6 +76,17 @@ class StoppedServiceCommandsTest {
     }
 
     @Test
+    void theFirstRemedyStartsNoOtherService() throws IOException {
+        run(0, "stop shop_web shop_worker");
+        assertThat(run(8, release("deploy", 2)).err()).containsSubsequence("--service web", "`up`", "--accept");
+
+        run(0, release("deploy --service web", 2));
+        run(0, release("deploy", 2));
+
+        assertThat(stopped()).containsExactly("shop_worker");
+    }
+
+    @Test
     void upStartsEveryService() throws IOException {
         run(0, "stop shop_web shop_worker");
         run(0, release("up", 2));

@@ -57,8 +57,11 @@ class UnfinishedMigrationTest {
         assertThat(run(1, "abort shop").err()).contains("stackctl service rm " + JOB);
         run(0, "service rm " + JOB);
         assertThat(run(8, deploy + " -d").err())
-                .contains(
-                        "x-pre-deploy of shop_web may still be running", "stackctl node rm", "--accept rerun:shop_web");
+                .containsSubsequence(
+                        "x-pre-deploy of shop_web may still be running",
+                        "stackctl node ls",
+                        "stackctl node rm",
+                        "--accept rerun:shop_web");
         run(0, deploy + " -d --accept rerun:shop_web");
     }
 

@@ -113,6 +113,9 @@ class DataHazardsTest {
         deploy(before);
 
         assertThat(tokens(after)).isEqualTo(token == null ? List.of() : List.of(token));
+        assertThat(hazards(request(after)))
+                .as("a line to paste precedes the one that accepts")
+                .allMatch(hazard -> hazard.remedies().getFirst().contains(":  "));
         deploy(after);
         assertThat(tokens(after.replace("image: good", "image: good, user: next")
                         .replace("<<: *db", "<<: *db, user: next")))
@@ -191,6 +194,12 @@ class DataHazardsTest {
 
         assertThat(hazards(request(scaled).setRenewAnonymousVolumes(true))).isEmpty();
         assertThat(tokens(scaled.replace(", /anonymous", ""))).hasSize(3).contains("detach:shop_db.1.anonymous");
+        assertThat(hazards(request(scaled.replace(", /anonymous", "")))
+                        .getFirst()
+                        .remedies())
+                .singleElement()
+                .asString()
+                .endsWith(":  - /anonymous");
     }
 
     @ParameterizedTest
