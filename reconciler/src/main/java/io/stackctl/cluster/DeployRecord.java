@@ -47,7 +47,7 @@ public record DeployRecord(
         }
     }
 
-    /** @param subject a variable's name, or the two sources of a step */
+    /** One such difference. {@code subject} is a variable's name, or the two sources of a step. */
     public record Allowance(Kind kind, String subject) {
         /** What may happen again. */
         public enum Kind {

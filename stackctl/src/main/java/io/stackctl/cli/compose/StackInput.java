@@ -48,7 +48,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -228,8 +227,7 @@ public final class StackInput {
     }
 
     private Optional<RememberedDeploys> rememberedOf(String stack) {
-        return Stream.ofNullable(remembered)
-                .flatMap(List::stream)
+        return Objects.requireNonNullElse(remembered, List.<RememberedDeploys>of()).stream()
                 .filter(record -> record.stack().equals(stack))
                 .findFirst();
     }
