@@ -11,6 +11,9 @@ import java.util.List;
  *     lists the variables that it supplies, as {@link #settingOf} writes them
  */
 public record DeployInput(Kind kind, String name, List<String> settings) {
+    /** The entry of {@code settings} by which an env file says that it differed from what Git tracks, or was not tracked. */
+    public static final String UNCOMMITTED = settingOf("");
+
     /** How the deploy came to read it. */
     public enum Kind {
         /** The first compose file. */
@@ -52,16 +55,16 @@ public record DeployInput(Kind kind, String name, List<String> settings) {
                 || !(kind == other.kind || (kind.isComposeFile() && other.kind.isComposeFile()))) {
             return false;
         }
-        return kind == Kind.MAIN_FILE || other.kind == Kind.MAIN_FILE
+        return (kind == Kind.MAIN_FILE || other.kind == Kind.MAIN_FILE)
                 ? isSamePath(name, other.name)
                 : name.equals(other.name);
     }
 
     /** Outside a repository, a first file's path depends on the working directory, so only its end can be compared. */
     public static boolean isSamePath(String first, String second) {
-        return first.startsWith("/") && second.startsWith("/")
+        return (first.startsWith("/") && second.startsWith("/"))
                 ? first.equals(second)
-                : ("/" + first).endsWith("/" + second) || ("/" + second).endsWith("/" + first);
+                : (("/" + first).endsWith("/" + second) || ("/" + second).endsWith("/" + first));
     }
 
     /** The entry of {@code settings} by which an env file says that it supplies the variable. */

@@ -25,6 +25,7 @@ public record DeployRecord(
      * @param composeFiles those inside that directory; none if the first was temporary
      * @param envFiles those that an option named, likewise
      * @param directory the first file's directory in its Git repository; the empty string for the root
+     * @param namedAfterDirectory whether the stack has had the name of that directory
      * @param remotes the names of that repository
      * @param services the short names of the services that came from these files
      */
@@ -33,6 +34,7 @@ public record DeployRecord(
             List<String> composeFiles,
             List<String> envFiles,
             Optional<String> directory,
+            boolean namedAfterDirectory,
             List<String> remotes,
             List<String> services) {
         public Source {
@@ -43,7 +45,7 @@ public record DeployRecord(
         }
 
         public Source withServices(List<String> others) {
-            return new Source(project, composeFiles, envFiles, directory, remotes, others);
+            return new Source(project, composeFiles, envFiles, directory, namedAfterDirectory, remotes, others);
         }
     }
 

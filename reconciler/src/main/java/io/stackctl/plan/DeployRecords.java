@@ -19,9 +19,10 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Keeps the {@link DeployRecord} of each stack, and finds the deploys that would take over what it shows to be another project's. */
+/** Keeps the {@link DeployRecord} of each stack. */
 final class DeployRecords {
     private static final int MAX_RECORDS = 10_000;
     private static final int MAX_SOURCES = 100;
@@ -91,6 +92,9 @@ final class DeployRecords {
                 reported.composeFiles(),
                 reported.envFiles(),
                 reported.directory(),
+                reported.namedAfterDirectory()
+                        || before.stream()
+                                .anyMatch(source -> source.namedAfterDirectory() && hasSameFirstFile(source, reported)),
                 checkout.remotes(),
                 List.copyOf(deployed)));
         return sources;
@@ -115,10 +119,11 @@ final class DeployRecords {
                         first.composeFiles().getFirst(), second.composeFiles().getFirst());
     }
 
-    private static boolean haveOtherDirectories(Source first, Source second) {
+    static boolean haveOtherDirectories(Source first, Source second) {
         return first.directory().isPresent()
                 && second.directory().isPresent()
-                && !first.directory().equals(second.directory());
+                && !InputChanges.shape(first.directory().get())
+                        .equals(InputChanges.shape(second.directory().get()));
     }
 
     private static boolean fits(Source source) {
@@ -127,6 +132,83 @@ final class DeployRecords {
                 .flatMap(each -> each)
                 .toList();
         return names.size() <= MAX_FILES && names.stream().allMatch(name -> name.length() <= MAX_NAME_LENGTH);
+    }
+
+    /** A requested rollback rejects its release's files too, so the next deploy uses those of the restored revision. */
+    static Optional<Change> afterRollback(PlanDraft draft, StackRevision restoring) {
+        SortedMap<String, List<DeployInput>> left =
+                draft.revision().orElseThrow().inputs();
+        return DeployRecord.of(draft.state(), draft.spec().name()).flatMap(record -> {
+            List<Source> sources = record.sources().stream()
+                    .flatMap(source -> source.services().stream()
+                            .filter(name ->
+                                    left.containsKey(name) && restoring.inputs().containsKey(name))
+                            .findFirst()
+                            .map(name -> restored(
+                                    source,
+                                    left.getOrDefault(name, List.of()),
+                                    restoring.inputs().getOrDefault(name, List.of())))
+                            .orElse(Optional.of(source))
+                            .stream())
+                    .toList();
+            return Optional.<Change>of(new Change.PutDeployRecord(new DeployRecord(
+                            record.stack(),
+                            sources,
+                            record.allowances(),
+                            record.removed(),
+                            draft.context().now())))
+                    .filter(_ -> !sources.equals(record.sources()));
+        });
+    }
+
+    /** Empty if the earlier deploy had another first file, whose place is not known. */
+    private static Optional<Source> restored(Source source, List<DeployInput> left, List<DeployInput> earlier) {
+        List<DeployInput> first = Stream.concat(left.stream(), earlier.stream())
+                .filter(input -> input.kind() == DeployInput.Kind.MAIN_FILE && !input.isTemporary())
+                .toList();
+        if (source.composeFiles().isEmpty()
+                || (first.size() == 2 && !first.getFirst().isSameAs(first.getLast()))) {
+            return Optional.of(source).filter(_ -> source.composeFiles().isEmpty());
+        }
+        String main = source.composeFiles().getFirst();
+        List<String> composeFiles = Stream.concat(
+                        Stream.of(main),
+                        beside(main, earlier, kind -> kind.isComposeFile() && kind != DeployInput.Kind.MAIN_FILE)
+                                .stream())
+                .toList();
+        List<String> envFiles = beside(main, earlier, DeployInput.Kind.ENV_FILE::equals);
+        boolean isDefault = envFiles.equals(List.of(sibling(main, ".env")))
+                && !source.envFiles().equals(envFiles);
+        return Optional.of(new Source(
+                source.project(),
+                composeFiles,
+                isDefault ? List.of() : envFiles,
+                source.directory(),
+                source.namedAfterDirectory(),
+                source.remotes(),
+                source.services()));
+    }
+
+    /** A revision names files relative to the first one's directory. */
+    private static List<String> beside(String main, List<DeployInput> inputs, Predicate<DeployInput.Kind> wanted) {
+        return inputs.stream()
+                .filter(input -> wanted.test(input.kind()) && !input.isTemporary())
+                .map(input -> sibling(main, input.name()))
+                .filter(name -> !name.startsWith("../"))
+                .toList();
+    }
+
+    private static String sibling(String file, String name) {
+        var parts = new ArrayList<>(List.of(file.split("/", -1)));
+        parts.removeLast();
+        for (String part : name.split("/", -1)) {
+            if (part.equals("..") && !parts.isEmpty() && !parts.getLast().equals("..")) {
+                parts.removeLast();
+            } else {
+                parts.add(part);
+            }
+        }
+        return String.join("/", parts);
     }
 
     /** The changes that keep what the stack knows for the deploy that finds its volumes. */
@@ -203,56 +285,5 @@ final class DeployRecords {
 
     private static <T> List<T> newest(List<T> all, int limit) {
         return all.subList(Math.max(0, all.size() - limit), all.size());
-    }
-
-    /** The takeovers that only the record shows: of a project in another directory of the repository, and of a removed stack's volumes. */
-    static List<Hazard> takeovers(PlanDraft draft) {
-        DeployRecord record =
-                DeployRecord.of(draft.state(), draft.spec().name()).orElse(null);
-        if (record == null) {
-            return List.of();
-        }
-        Checkout checkout = draft.context().checkout();
-        var hazards = new ArrayList<Hazard>();
-        record.removed().stream()
-                .flatMap(removed -> removed.repositories().stream())
-                .filter(repository -> !checkout.remotes().isEmpty() && !checkout.isOf(repository))
-                .forEach(other -> takeover(
-                                draft,
-                                other.services(),
-                                other.remotes().getFirst(),
-                                "the repository " + checkout.remotes().getFirst(),
-                                "the repository " + other.remotes().getFirst())
-                        .ifPresent(hazards::add));
-        draft.options()
-                .inputs()
-                .source()
-                .filter(Source::project)
-                .ifPresent(own -> record.sources().stream()
-                        .filter(other -> other.project()
-                                && haveOtherDirectories(own, other)
-                                && !checkout.isOtherThan(other.remotes()))
-                        .forEach(other -> takeover(
-                                        draft,
-                                        other.services().stream()
-                                                .map(name -> record.stack() + "_" + name)
-                                                .toList(),
-                                        directory(other),
-                                        "the project in " + directory(own),
-                                        "the project in " + directory(other))
-                                .ifPresent(hazards::add)));
-        return hazards;
-    }
-
-    private static String directory(Source source) {
-        return "./" + source.directory().orElseThrow();
-    }
-
-    private static Optional<Hazard> takeover(
-            PlanDraft draft, List<String> services, String subject, String deployer, String owner) {
-        SortedSet<String> affected = RepositoryTakeovers.affected(draft, services);
-        return affected.isEmpty()
-                ? Optional.empty()
-                : Optional.of(RepositoryTakeovers.hazard(draft, subject, deployer, affected, owner));
     }
 }

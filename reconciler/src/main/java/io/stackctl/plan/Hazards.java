@@ -36,7 +36,7 @@ final class Hazards {
         hazards.addAll(FirewallHazards.of(draft));
         hazards.addAll(StoppedServices.hazards(draft));
         List<Hazard> takeovers = Stream.concat(
-                        RepositoryTakeovers.hazards(draft).stream(), DeployRecords.takeovers(draft).stream())
+                        RepositoryTakeovers.hazards(draft).stream(), RecordedTakeovers.of(draft).stream())
                 .toList();
         hazards.addAll(takeovers);
         if (!goesBack) {

@@ -6,6 +6,7 @@ import io.stackctl.cluster.DeployRecord.Allowance;
 import io.stackctl.release.Passwords;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -19,9 +20,9 @@ import java.util.stream.Stream;
 
 /** Compares what a deploy read for one service with the service's record, and finds the differences that change it. */
 final class InputChanges {
-    /** The parts of a name that a script may generate: those with a digit, or with a capital letter inside. */
-    private static final Pattern VARYING =
-            Pattern.compile("(?<![A-Za-z0-9])(?=[A-Za-z]*+[0-9]|[A-Za-z][a-z]*+[A-Z])[A-Za-z0-9]++");
+    /** The parts of a name that a script may generate: six or more characters in mixed case, as from {@code mktemp}, or a number. */
+    private static final Pattern VARYING = Pattern.compile(
+            "(?<![A-Za-z0-9])(?=[A-Z0-9]*+[a-z])(?=[A-Za-z0-9][a-z0-9]*+[A-Z])[A-Za-z0-9]{6,}+|[0-9]++");
 
     /** What happened to an input. */
     enum Cause {
@@ -143,12 +144,11 @@ final class InputChanges {
         }
         return old.isSameAs(file)
                 || (!reported.existingFiles().contains(old.name())
-                        && DeployInput.isSamePath(shape(old), shape(file))
-                        && !shape(old).equals(old.name()));
+                        && DeployInput.isSamePath(shape(old.name()), shape(file.name())));
     }
 
-    private static String shape(DeployInput file) {
-        return VARYING.matcher(file.name()).replaceAll("*");
+    static String shape(String name) {
+        return VARYING.matcher(name).replaceAll("*");
     }
 
     private void composeFiles(List<DeployInput> before, List<DeployInput> now) {
@@ -233,6 +233,9 @@ final class InputChanges {
     private void suppliedByFile(DeployInput variable, DeployInput file, VariableSources before) {
         var settings = new TreeSet<>(variable.settings());
         Optional<DeployInput> former = before.fileOf(variable);
+        if (before.mayHaveComeFrom(variable, file)) {
+            return;
+        }
         boolean wasRead = before.files().stream().anyMatch(old -> isSameSource(reported, old, file));
         if (former.isEmpty() && (before.has(variable) || !wasRead)) {
             // An entry that the service did not have is no changed value.
@@ -247,13 +250,15 @@ final class InputChanges {
 
     private void gone(DeployInput variable, SortedSet<String> settings, VariableSources before) {
         Optional<DeployInput> file = before.fileOf(variable);
-        if (file.filter(this::isStillTracked).isPresent()
-                && !reported.absent().emptied().contains(variable.name())) {
-            return;
-        }
         boolean holdsPassword = Passwords.isNamedLikeOne(variable.name())
                 || settings.contains("secrets")
-                || settings.stream().anyMatch(effects.passwords()::contains);
+                || !Collections.disjoint(settings, effects.passwords());
+        // A record of 2.0.0 does not say whether a pipeline had added the entry.
+        if (file.filter(this::isStillTracked).isPresent()
+                && !reported.absent().emptied().contains(variable.name())
+                && (before.listsVariables || !holdsPassword)) {
+            return;
+        }
         Optional<Allowance> optional = Optional.of(new Allowance(Allowance.Kind.OPTIONAL_VARIABLE, variable.name()))
                 .filter(_ -> reported.absent().defaulted().contains(variable.name()) && !holdsPassword);
         Optional<DeployInput> leftOut =
@@ -266,9 +271,10 @@ final class InputChanges {
                 optional));
     }
 
-    /** A change to such a file is as deliberate as one to the compose file. */
-    private boolean isStillTracked(DeployInput file) {
-        return reported.trackedFiles().contains(file.name());
+    /** A change to such a file is as deliberate as one to the compose file, provided that the last deploy read it as Git has it. */
+    private boolean isStillTracked(DeployInput recorded) {
+        return reported.trackedFiles().contains(recorded.name())
+                && !recorded.settings().contains(DeployInput.UNCOMMITTED);
     }
 
     private void step(Cause cause, DeployInput from, DeployInput to, SortedSet<String> settings) {
@@ -326,6 +332,14 @@ final class InputChanges {
 
         boolean has(DeployInput variable) {
             return variables.contains(variable.kind() + " " + variable.name());
+        }
+
+        /** In a record of 2.0.0, the variables of one setting may have come from any of the files that list it. */
+        boolean mayHaveComeFrom(DeployInput variable, DeployInput file) {
+            return !listsVariables
+                    && files.stream()
+                            .anyMatch(old -> old.isSameAs(file)
+                                    && variable.settings().stream().anyMatch(old.settings()::contains));
         }
 
         /** 2.0.0 lists only the settings that a file determines, so there the variable's settings decide. */

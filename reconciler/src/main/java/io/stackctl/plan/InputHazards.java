@@ -135,7 +135,7 @@ final class InputHazards {
                                     reported,
                                     name,
                                     new InputChanges.Effects(settings, new TreeSet<>(), new TreeSet<>()))
-                            .since(record, false);
+                            .since(record, knowsUnset(name));
                 })
                 .orElse(List.of());
     }
@@ -149,11 +149,13 @@ final class InputHazards {
         List<DeployInput> record = revision.inputs().get(name);
         return record == null
                 ? changes.withoutRecord(emptied(live.get(), planned.spec()))
-                : changes.since(
-                        record,
-                        remembered.stream()
-                                .flatMap(known -> known.sources().stream())
-                                .anyMatch(source -> source.services().contains(name)));
+                : changes.since(record, knowsUnset(name));
+    }
+
+    private boolean knowsUnset(String service) {
+        return remembered.stream()
+                .flatMap(known -> known.sources().stream())
+                .anyMatch(source -> source.services().contains(service));
     }
 
     private InputChanges.Effects effects(ServiceSpec live, ServiceSpec wanted, String name) {
@@ -163,7 +165,11 @@ final class InputHazards {
                 .filter(entry -> entry.contains("="))
                 .map(entry -> entry.split("=", 2)[0])));
         SortedMap<String, String> kept = Passwords.of(wanted);
-        kept.keySet().removeAll(Passwords.replaced(live, wanted).keySet());
+        Passwords.of(live)
+                .forEach((variable, value) -> kept.computeIfPresent(
+                        variable,
+                        (_, other) ->
+                                Passwords.in(variable, other).equals(Passwords.in(variable, value)) ? other : null));
         return new InputChanges.Effects(
                 changed(live, wanted, name),
                 gained,

@@ -280,6 +280,10 @@ final class KeptServices {
         return reasons.containsKey(live.name());
     }
 
+    boolean protectsData() {
+        return reasons.values().stream().anyMatch(Reason::protectsData);
+    }
+
     boolean isEmpty() {
         return reasons.isEmpty();
     }
@@ -302,7 +306,7 @@ final class KeptServices {
                         .collect(Collectors.joining("; "))
                 + (byReason.size() > MAX_EXPLAINED ? "; further services are not either" : "");
         String command = Rollbacks.command(release.stack(), target);
-        if (reasons.values().stream().anyMatch(Reason::protectsData)) {
+        if (protectsData()) {
             return new Refusal.Declined(
                     text + "; x-concurrent: true on the mount would allow that",
                     Optional.of(new Refusal.Declined.WayBack("If the old image can use those files, run", command)));

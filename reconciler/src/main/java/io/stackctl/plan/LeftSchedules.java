@@ -2,6 +2,7 @@ package io.stackctl.plan;
 
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.DeployInput;
+import io.stackctl.cluster.DeployRecord;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.StopCause;
@@ -41,8 +42,16 @@ final class LeftSchedules {
                 draft.revision().orElseThrow().inputs();
         DeployInput file = InputChanges.definition(records.getOrDefault(draft.shortName(live.name()), List.of()))
                 .orElse(null);
+        if (file != null && file.isTemporary()) {
+            // Such a file is known only by the services that it has deployed together.
+            return DeployRecord.of(draft.state(), draft.spec().name()).stream()
+                    .flatMap(record -> record.sources().stream())
+                    .anyMatch(source -> source.services().contains(draft.shortName(live.name()))
+                            && source.services().stream().anyMatch(reported::covers));
+        }
         if (file == null) {
-            // 2.0.0 did not record a single file. The job must still not run beside one that may be its new name.
+            // 2.0.0 did not record a single file. The job must still not run
+            // beside one that may be its new name.
             return draft.spec().services().stream()
                     .anyMatch(spec -> spec.schedule().isPresent()
                             && draft.liveService(spec.name()).isEmpty());

@@ -79,13 +79,15 @@ final class RestoredSecrets {
     }
 
     /** The hazards of returning a whole stack to {@code target}. */
-    static List<Hazard> ofStack(PlanDraft draft, Stack stack, StackRevision target) {
+    static List<Hazard> ofStack(PlanDraft draft, Stack stack, StackRevision target, RollbackPolicy policy) {
         Stream<String> names = restored(draft)
                 .filter(found -> isReplacedByRelease(draft.state(), stack, target, found)
                         || isReplacedByUpdate(draft.state(), stack, found))
                 .map(Restored::name);
         String pending = draft.options().allowPending() ? " --allow-pending" : "";
-        return hazards(names, "stackctl rollback --to " + target.number() + pending, stack.name());
+        // A number would no longer spare upgraded data.
+        String to = policy.caution() == RollbackPolicy.Caution.ALL_DATA ? "previous" : String.valueOf(target.number());
+        return hazards(names, "stackctl rollback --to " + to + pending, stack.name());
     }
 
     /** The hazards of returning one service to an earlier spec. */

@@ -68,7 +68,7 @@ final class RestoringRevision {
                 target.onFailure().filter(_ -> cancels && target.result() != StackRevision.Result.SETTLED);
         String note = cancels || policy.isRequested() ? "" : dataLossNote();
         List<Hazard> hazards = policy.scope() == RollbackPolicy.Scope.STACK
-                ? RestoredSecrets.ofStack(draft, stack, target)
+                ? RestoredSecrets.ofStack(draft, stack, target, policy)
                 : List.of();
         var context = draft.context();
         long from = stack.current().map(StackRevision::number).orElse(0L);
@@ -117,6 +117,9 @@ final class RestoringRevision {
                 InputRecords.afterRestore(draft, target),
                 List.of());
         draft.changes.add(new Change.PutStack(Revisions.withRestoring(state, stack, revision)));
+        if (policy.isRequested()) {
+            DeployRecords.afterRollback(draft, revision).ifPresent(draft.changes::add);
+        }
         var warnings = new ArrayList<>(warnings(stack, target));
         if (!automatic) {
             ClusterState after = state.with(draft.changes);

@@ -71,10 +71,11 @@ public final class StackRollback {
     }
 
     /** What a rollback that named no revision has left of the release, once its plan is applied. The command must then not exit with code 0. */
-    public static Optional<Refusal.Declined> remainder(ClusterState state, String name) {
+    public static Optional<Refusal.Declined> remainder(ClusterState state, String name, RollbackPurpose purpose) {
         return Owners.stack(state, name)
                 .flatMap(stack -> Release.of(state, stack))
-                .flatMap(release -> new MeantRelease(release).remainder());
+                .map(MeantRelease::new)
+                .flatMap(meant -> meant.remainder().or(() -> meant.restoredOwn(purpose)));
     }
 
     /** Empty if there is no revision to return to. */
@@ -91,7 +92,8 @@ public final class StackRollback {
     /** The caller names no revision, so the rollback must be sure which release is meant, and must not claim to have removed one that stays. */
     private Optional<Planned> leave(RollbackIntent.BackFrom seen) {
         var meant = new MeantRelease(current);
-        Optional<Refusal.Declined> doubt = meant.doubt(options.purpose(), seen.revision());
+        Optional<Refusal.Declined> doubt =
+                meant.doubt(options.purpose(), seen.revision()).or(meant::trial);
         if (doubt.isPresent()) {
             return doubt.map(StackRollback::refused);
         }
@@ -164,8 +166,11 @@ public final class StackRollback {
     /** Returns every service to the target, but creates no revision if the stack is there already, or on its way. */
     private Planned restore(StackRevision target, Caution chosen) {
         Planned planned = plan(current, target, Scope.STACK, chosen);
-        // The only change of a rollback that touches no service is its revision.
-        if (planned instanceof Planned.Refused || draft.changes.size() > 1) {
+        // A rollback that touches no service has only changes of the history.
+        if (planned instanceof Planned.Refused
+                || draft.changes.stream()
+                        .anyMatch(change ->
+                                !(change instanceof Change.PutStack || change instanceof Change.PutDeployRecord))) {
             return planned;
         }
         draft.changes.clear();

@@ -15,7 +15,8 @@ import java.util.regex.Pattern;
  * wider rule that masks values would also match ones that change with every release, such as {@code COMMIT_HASH}.
  */
 public final class Passwords {
-    private static final Pattern IN_URL = Pattern.compile("://[^/@:\\s]*+:([^/@\\s]++)@");
+    private static final Pattern IN_URL =
+            Pattern.compile("://(?<login>[^/@:\\s]*+:(?<password>[^/@\\s]++))@(?<host>[^/?\\s]*+)");
 
     private Passwords() {}
 
@@ -25,22 +26,36 @@ public final class Passwords {
             return Optional.of(value).filter(text -> !text.isEmpty());
         }
         Matcher url = IN_URL.matcher(value);
-        return url.find() ? Optional.of(url.group(1)) : Optional.empty();
+        return url.find() ? Optional.of(url.group("password")) : Optional.empty();
     }
 
+    /** A name that ends with {@code _FILE} holds a path, which belongs to the mounts of its version. */
     public static boolean isNamedLikeOne(String variable) {
-        return variable.toUpperCase(Locale.ROOT).contains("PASSW");
+        String name = variable.toUpperCase(Locale.ROOT);
+        return name.contains("PASSW") && !name.endsWith("_FILE");
     }
 
-    /** The variables in which {@code later} has another password than {@code earlier}, with their later values. */
+    /** The variables in which {@code later} has another password than {@code earlier}, each with the earlier value that has the later password. */
     public static SortedMap<String, String> replaced(ServiceSpec earlier, ServiceSpec later) {
-        SortedMap<String, String> before = of(earlier);
-        SortedMap<String, String> replaced = of(later);
-        replaced.entrySet()
-                .removeIf(entry -> Optional.ofNullable(before.get(entry.getKey()))
-                        .filter(old -> !in(entry.getKey(), old).equals(in(entry.getKey(), entry.getValue())))
-                        .isEmpty());
+        SortedMap<String, String> after = of(later);
+        var replaced = new TreeMap<String, String>();
+        of(earlier)
+                .forEach((name, old) -> Optional.ofNullable(after.get(name))
+                        .filter(value -> !in(name, value).equals(in(name, old)))
+                        .flatMap(value -> isNamedLikeOne(name) ? Optional.of(value) : withLoginOf(value, old))
+                        .ifPresent(value -> replaced.put(name, value)));
         return replaced;
+    }
+
+    /** Empty if the URLs have different hosts, because the password of another server replaces nothing. */
+    private static Optional<String> withLoginOf(String source, String url) {
+        Matcher later = IN_URL.matcher(source);
+        Matcher earlier = IN_URL.matcher(url);
+        return later.find() && earlier.find() && later.group("host").equals(earlier.group("host"))
+                ? Optional.of(url.substring(0, earlier.start("login"))
+                        + later.group("login")
+                        + url.substring(earlier.end("login")))
+                : Optional.empty();
     }
 
     /** The variables that hold a password, with their whole values. */

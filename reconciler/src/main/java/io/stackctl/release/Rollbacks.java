@@ -229,11 +229,12 @@ public final class Rollbacks {
                 && new TreeSet<>(first.configs()).equals(new TreeSet<>(second.configs()));
     }
 
-    /** Whether a manual update since the revision has not converged, or is being undone. */
+    /** Whether a manual update since the revision has not converged, or is still being undone. */
     public static boolean hasFailedUpdate(Release release) {
         return release.services()
-                .anyMatch(service ->
-                        beforeUnfinishedUpdate(release, service).isPresent() || isUndoingUpdate(release, service));
+                .anyMatch(service -> beforeUnfinishedUpdate(release, service).isPresent()
+                        || (isUndoingUpdate(release, service)
+                                && service.progress().isUnfinishedRollback()));
     }
 
     private static List<ServiceSpec> specs(ClusterState state, StackRevision revision) {

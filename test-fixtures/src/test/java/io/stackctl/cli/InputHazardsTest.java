@@ -302,7 +302,7 @@ class InputHazardsTest {
     @Test
     void generatedFilesMayChangeTheirNames() throws IOException {
         String previous = "";
-        for (String build : List.of("7", "12", "Xy3kQ")) {
+        for (String build : List.of("7", "12", "Xy3kQz")) {
             if (!previous.isEmpty()) {
                 Files.delete(directory.resolve("stack-" + previous + ".yml"));
                 Files.delete(directory.resolve("build-" + previous + ".env"));
@@ -315,8 +315,9 @@ class InputHazardsTest {
             previous = build;
         }
 
-        shop.write("build-2.env", "B=other");
-        shop.refuses("-c @stack-Xy3kQ.yml --env-file @build-2.env", "input:build-Xy3kQ.env");
+        Files.delete(directory.resolve("build-Xy3kQz.env"));
+        shop.write("dev2.env", "B=other");
+        shop.refuses("-c @stack-Xy3kQz.yml --env-file @dev2.env", "input:build-Xy3kQz.env");
     }
 
     @Test
@@ -369,11 +370,23 @@ class InputHazardsTest {
         shop.passes("-c @web.yml");
         assertThat(shop.cluster.state().services().values()).noneMatch(Service::stopped);
 
+        shop.stdin = job.formatted("piped").replace("services: {", "services: {api: {image: 'app:1', " + FAST + "}, ");
+        shop.passes("-c -");
+        shop.stdin = "services: {other: {image: 'app:1', " + FAST + "}}";
+        shop.passes("-c -");
+        assertThat(shop.cluster.state().services().values()).noneMatch(Service::stopped);
+
         shop.write("backup.yml", job.formatted("dump"));
         shop.passes("-c @backup.yml");
         assertThat(shop.cluster.state().services().values().filter(Service::stopped))
                 .extracting(Service::name)
                 .containsExactly("shop_backup");
+
+        shop.stdin = "services: {api: {image: 'app:1', " + FAST + "}}";
+        shop.passes("-c -");
+        assertThat(shop.cluster.state().services().values().filter(Service::stopped))
+                .extracting(Service::name)
+                .containsExactlyInAnyOrder("shop_backup", "shop_piped");
     }
 
     @Test

@@ -69,6 +69,9 @@ class RememberedFilesTest {
                 scenarios.theRecordLastsAsLongAsTheVolumes();
                 scenarios.differentFirstFilesNeedAChoice();
                 scenarios.aSecondProjectOfAMonorepoIsATakeover();
+                scenarios.aRollbackRestoresTheFiles();
+                scenarios.aGeneratedDirectoryIsNoOtherProject();
+                scenarios.onlyACommittedEntryMayLeaveATrackedFile();
             }
         }
 
@@ -150,6 +153,46 @@ class RememberedFilesTest {
             work.deploy(0, "-c backup.yml staging");
 
             assertThat(work.deploy(1, "staging").err()).contains("deploy/plain.yml", "backup.yml", "-c");
+        }
+
+        private void aRollbackRestoresTheFiles() throws IOException {
+            work.write("wrong.yml", "services: {web: {environment: {DB: wrong}}}");
+            work.run(0, "deploy --resolve-image never -c deploy/plain.yml --env-file production.env undone");
+            work.run(
+                    0,
+                    "deploy --resolve-image never -c deploy/plain.yml -c wrong.yml --env-file production.env undone");
+            work.run(0, "rollback undone");
+
+            work.deploy(0, "undone");
+
+            assertThat(work.environment("undone_web")).containsExactly("DB=production");
+        }
+
+        private void aGeneratedDirectoryIsNoOtherProject() throws IOException {
+            for (String commit : List.of("3f2a9c01b7de", "91c0de77aa10")) {
+                Files.createDirectories(Path.of("build", commit));
+                work.write("build/" + commit + "/compose.yaml", WEB.replace("development", commit));
+                work.deploy(0, "--project -c build/" + commit + "/compose.yaml generated");
+            }
+        }
+
+        private void onlyACommittedEntryMayLeaveATrackedFile() throws Exception {
+            String line = "-c deploy/plain.yml --env-file tracked.env tracked";
+            work.commit("tracked.env", "TAG=3\n");
+            work.freshClone();
+            work.write("tracked.env", "TAG=3\nDB=appended\n");
+            work.deploy(0, line);
+            work.freshClone();
+            assertThat(work.deploy(8, line).err()).contains("empty:DB");
+
+            work.commit("tracked.env", "TAG=3\nDB=committed\n");
+            work.freshClone();
+            work.deploy(0, line);
+            work.run(0, "status --wait tracked");
+            work.run(0, "rm tracked");
+            work.commit("tracked.env", "TAG=3\n");
+            work.freshClone();
+            work.deploy(0, line);
         }
 
         private void aSecondProjectOfAMonorepoIsATakeover() {

@@ -276,7 +276,39 @@ class UndoTest {
             run(0, jobOf('c'), "rollback --to previous shop");
             assertThat(web().image()).isEqualTo("app:2");
         }
-        assertThat(run(1, "rollback --to last shop")).contains("--to must be previous");
+        for (String target : List.of("last", "", "0")) {
+            assertThat(run(1, "rollback --to=" + target + " shop")).contains("--to must be previous");
+        }
+    }
+
+    @Test
+    void theAdviceAboutASecretStillSparesData() throws IOException {
+        run(0, deploy("app:2", "second"));
+
+        assertThat(printedCommand(run(8, "rollback --to previous shop"), "To keep"))
+                .isEqualTo("rollback --to previous --keep-secrets shop");
+    }
+
+    @Test
+    void anUpdateThatRolledItselfBackDoesNotHideTheRelease() throws IOException {
+        run(0, deploy("app:2", "first"));
+        run(3, "service update --no-resolve-image --image missing:1 --update-failure-action rollback shop_web");
+
+        assertThat(run(8, "rollback shop")).contains("has already rolled itself back", "--to 1 shop");
+        run(0, "rollback --to previous shop");
+
+        assertThat(web().image()).isEqualTo("app:1");
+    }
+
+    @Test
+    void aJobThatUndoesAnotherFailureIsToldThatItsOwnReleaseServes() throws IOException {
+        run(0, jobOf('b'), deploy("app:2", "first"));
+        run(4, jobOf('c'), deploy("missing:1", "first") + " --on-failure pause");
+
+        String output = run(8, jobOf('b'), "rollback shop");
+
+        assertThat(web().image()).isEqualTo("app:2");
+        assertThat(printedCommand(output, "To go back")).isEqualTo("rollback --to 1 shop");
     }
 
     @Test
@@ -305,9 +337,12 @@ class UndoTest {
             run(0, "deploy --resolve-image never -c " + file + " other");
         }
 
+        run(0, "restart other_db");
+
         String output = run(8, "rollback --to previous other" + option);
 
-        assertThat(output).contains("the rollback is incomplete: service other_db still runs");
+        assertThat(output)
+                .contains("the rollback is incomplete: service other_db still runs", "may have upgraded, run:");
         run(0, printedCommand(output, "To restore revision 1 completely"));
     }
 
@@ -340,6 +375,8 @@ class UndoTest {
         "COMMIT_HASH=aaa, COMMIT_HASH=bbb",
         "URL=db://app:same@one, URL=db://app:same@two",
         "OTHER=1, PASSWORD=added",
+        "DB_PASSWORD_FILE=/run/secrets/one, DB_PASSWORD_FILE=/run/secrets/two",
+        "URL=db://app:first@one, URL=db://app:second@two",
         "PASSWORD=removed, OTHER=1"
     })
     void otherVariablesMeetNoHazard(String earlier, String later) throws IOException {

@@ -50,6 +50,7 @@ public final class DeployRecordCodec {
     static DeploySourceMessage toMessage(DeployRecord.Source source) {
         var message = DeploySourceMessage.newBuilder()
                 .setProject(source.project())
+                .setNamedAfterDirectory(source.namedAfterDirectory())
                 .addAllComposeFiles(source.composeFiles())
                 .addAllEnvFiles(source.envFiles())
                 .addAllRemotes(source.remotes())
@@ -64,6 +65,7 @@ public final class DeployRecordCodec {
                 message.getComposeFilesList(),
                 message.getEnvFilesList(),
                 Decoding.when(message.hasDirectory(), message.getDirectory()),
+                message.getNamedAfterDirectory(),
                 message.getRemotesList(),
                 message.getServicesList());
     }

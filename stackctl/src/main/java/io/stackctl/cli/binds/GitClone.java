@@ -27,10 +27,19 @@ public final class GitClone {
         return WorkTree.repositoryRoot(real).map(root -> root.relativize(real).toString());
     }
 
-    /** Whether the file is in the index of its work tree. */
-    public static boolean tracks(Path file) {
-        Path directory = BindClassifier.realPath(file.resolveSibling(""));
-        return WorkTree.containing(directory).tracks(directory.resolve(String.valueOf(file.getFileName())));
+    /** How a file stands to what Git tracks. */
+    public enum Tracking {
+        UNTRACKED,
+        /** Its size has changed, as when a pipeline appends its secrets. */
+        MODIFIED,
+        AS_TRACKED
+    }
+
+    public static Tracking tracking(Path file) {
+        return WorkTree.trackedSize(
+                        BindClassifier.realPath(file.resolveSibling("")).resolve(String.valueOf(file.getFileName())))
+                .map(size -> size == file.toFile().length() ? Tracking.AS_TRACKED : Tracking.MODIFIED)
+                .orElse(Tracking.UNTRACKED);
     }
 
     /** The remotes as {@code HOST/PATH}, without credentials. */

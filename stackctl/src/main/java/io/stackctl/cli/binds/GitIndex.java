@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.ObjLongConsumer;
 import java.util.stream.IntStream;
 
 /** Reads the names of the tracked files from Git's index, versions 2 to 4, whether split or not. */
@@ -41,11 +42,16 @@ final class GitIndex {
      * @param hashBytes the length of the repository's object names
      */
     static Optional<NavigableSet<String>> read(Path index, int hashBytes) {
+        return read(index, hashBytes, (_, _) -> {});
+    }
+
+    /** Also gives {@code sizes} each entry's path, and the size that its file had when Git last saw it. */
+    static Optional<NavigableSet<String>> read(Path index, int hashBytes, ObjLongConsumer<String> sizes) {
         if (Files.notExists(index)) {
             return Optional.of(new TreeSet<>());
         }
         try (var in = open(index)) {
-            var paths = new TreeSet<>(readEntries(in, hashBytes));
+            var paths = new TreeSet<>(readEntries(in, hashBytes, sizes));
             // In a split index, an entry that replaces a shared one has no name.
             paths.remove("");
             if (skipToSplitExtension(in, hashBytes)) {
@@ -65,7 +71,8 @@ final class GitIndex {
         return new DataInputStream(new BufferedInputStream(Files.newInputStream(index)));
     }
 
-    private static List<String> readEntries(DataInputStream in, int hashBytes) throws IOException {
+    private static List<String> readEntries(DataInputStream in, int hashBytes, ObjLongConsumer<String> sizes)
+            throws IOException {
         int signature = in.readInt();
         int version = in.readInt();
         if (signature != SIGNATURE || version < OLDEST_VERSION || version > PREFIX_COMPRESSED_VERSION) {
@@ -80,7 +87,9 @@ final class GitIndex {
         var previous = new byte[0];
         int nameBytes = 0;
         while (paths.size() < count) {
-            in.skipNBytes(STAT_BYTES + hashBytes);
+            in.skipNBytes(STAT_BYTES - Integer.BYTES);
+            long size = Integer.toUnsignedLong(in.readInt());
+            in.skipNBytes(hashBytes);
             int extension = (in.readUnsignedShort() & EXTENDED) == 0 ? 0 : Short.BYTES;
             in.skipNBytes(extension);
             previous = readName(in, previous, compressed ? previous.length - readVarint(in) : 0);
@@ -93,6 +102,7 @@ final class GitIndex {
                 throw new IOException("names too long");
             }
             paths.add(new String(previous, StandardCharsets.UTF_8));
+            sizes.accept(paths.getLast(), size);
         }
         return paths;
     }
@@ -122,7 +132,7 @@ final class GitIndex {
         }
         var deleted = readBitmap(extension);
         try (var in = open(index.resolveSibling("sharedindex." + HexFormat.of().formatHex(hash)))) {
-            var paths = readEntries(in, hashBytes);
+            var paths = readEntries(in, hashBytes, (_, _) -> {});
             return IntStream.range(0, paths.size())
                     .filter(i -> !deleted.get(i))
                     .mapToObj(paths::get)

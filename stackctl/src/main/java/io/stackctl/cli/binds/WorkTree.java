@@ -49,11 +49,31 @@ final class WorkTree {
             return new WorkTree(directory, Optional.of(new TreeSet<>()), List.of());
         }
         Path common = commonDirectory(root);
-        int hash = text(common.resolve("config")).contains("objectformat = sha256") ? SHA256_BYTES : SHA1_BYTES;
+
         return new WorkTree(
                 root,
-                GitIndex.read(gitDirectory(root).resolve("index"), hash),
+                GitIndex.read(gitDirectory(root).resolve("index"), hashBytes(root)),
                 patterns(common.resolve("info/exclude")));
+    }
+
+    private static int hashBytes(Path root) {
+        return text(commonDirectory(root).resolve("config")).contains("objectformat = sha256")
+                ? SHA256_BYTES
+                : SHA1_BYTES;
+    }
+
+    /** The size with which the index has the file; empty if Git does not track it. */
+    static Optional<Long> trackedSize(Path file) {
+        return repositoryRoot(file.resolveSibling("")).flatMap(root -> {
+            String name = root.relativize(file).toString();
+            var found = new ArrayList<Long>();
+            var _ = GitIndex.read(gitDirectory(root).resolve("index"), hashBytes(root), (path, size) -> {
+                if (path.equals(name)) {
+                    found.add(size);
+                }
+            });
+            return found.stream().findFirst();
+        });
     }
 
     /** Names the directory alike in every clone of its repository. */

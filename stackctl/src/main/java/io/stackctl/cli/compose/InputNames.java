@@ -48,11 +48,23 @@ final class InputNames {
     /** The first file also shows its directory, because each environment may have one with the same file names. */
     String ofMainFile(String path) {
         String name = of(path);
-        return name.isEmpty()
-                ? ""
+        return name.isEmpty() || isInGeneratedDirectory()
+                ? name
                 : directoryInRepository()
                         .map(directory -> Path.of("/", directory, name).toString())
                         .orElseGet(() -> root().relativize(absolute(path)).toString());
+    }
+
+    boolean isInGeneratedDirectory() {
+        return GENERATED
+                .matcher(directoryInRepository()
+                        .orElseGet(() -> root().relativize(project).toString()))
+                .find();
+    }
+
+    /** The name that a project gets from this directory. */
+    String projectName() {
+        return ComposeInput.nameOfDirectory(String.valueOf(project.getFileName()));
     }
 
     Optional<String> directoryInRepository() {

@@ -44,12 +44,16 @@ public final class InputReport {
     private final StackSpec converted;
     private final List<String> composeFiles;
     private final InputNames names;
+    private final Optional<DeployRecord.Source> recalled;
+    private final Map<String, GitClone.Tracking> tracking = new TreeMap<>();
     private final SortedMap<String, List<DeployInput>> supplied = new TreeMap<>();
     private final SortedMap<String, List<DeployInput>> missing = new TreeMap<>();
     private final SortedMap<String, Set<InputTrace.Fallback>> fallbacks = new TreeMap<>();
 
-    /** {@code converted} is the whole stack as {@code files} define it, before the CLI adapts it to the cluster. */
-    InputReport(CommandContext context, ComposeInput files, StackSpec converted) throws CommandException {
+    /** {@code converted} is the whole stack as {@code files} define it, before the CLI adapts it to the cluster. {@code recalled} is present if all files are the remembered ones. */
+    InputReport(CommandContext context, ComposeInput files, StackSpec converted, Optional<DeployRecord.Source> recalled)
+            throws CommandException {
+        this.recalled = recalled;
         this.context = context;
         this.files = files;
         this.trace = files.trace();
@@ -63,6 +67,9 @@ public final class InputReport {
     /** Returns the report for the services of {@code stack}. */
     ReportedInputs complete(ClusterClient client, StackSpec stack) throws ClusterException, InterruptedException {
 
+        files.envFilePaths().stream()
+                .filter(path -> !names.of(path).isEmpty())
+                .forEach(path -> tracking.computeIfAbsent(path, _ -> GitClone.tracking(Path.of(path))));
         stack.services().forEach(spec -> add(spec.name().substring(stack.name().length() + 1)));
         Optional<StackRevision> current = client.stack(stack.name()).flatMap(Stack::current);
         boolean lacksRecords = current.filter(
@@ -75,9 +82,8 @@ public final class InputReport {
                 lacksRecords
                         && files.hasFoundOverride()
                         && overrideLooksNew(PreparedDeploy.deployedServices(client, stack.name())),
-                files.envFilePaths().stream()
-                        .filter(path ->
-                                !names.of(path).isEmpty() && current.isPresent() && GitClone.tracks(Path.of(path)))
+                tracking.keySet().stream()
+                        .filter(path -> tracking.get(path) != GitClone.Tracking.UNTRACKED)
                         .map(names::of)
                         .toList(),
                 absentVariables(),
@@ -125,13 +131,16 @@ public final class InputReport {
                         .orElse(List.of());
     }
 
+    /** A recalled env file stays remembered even if it is missing here, because it exists where the stack is usually deployed from. */
     private DeployRecord.Source source() {
-        boolean lasts = names.remembered(composeFiles.getFirst()).isPresent();
+        boolean lasts = names.remembered(composeFiles.getFirst()).isPresent() && !names.isInGeneratedDirectory();
+        List<String> envFiles = files.namesEnvFiles() ? remembered(files.envFilePaths()) : List.of();
         return new DeployRecord.Source(
                 files.isProject(),
-                lasts ? remembered(composeFiles) : List.of(),
-                files.namesEnvFiles() ? remembered(files.envFilePaths()) : List.of(),
+                recalled.map(DeployRecord.Source::composeFiles).orElse(lasts ? remembered(composeFiles) : List.of()),
+                recalled.map(DeployRecord.Source::envFiles).orElse(envFiles),
                 names.directoryInRepository().filter(_ -> lasts),
+                names.projectName().equals(converted.name()),
                 List.of(),
                 List.of());
     }
@@ -161,7 +170,13 @@ public final class InputReport {
     private void add(String service) {
         var settings = new LinkedHashMap<InputTrace.Use, SortedSet<String>>();
         composeFiles.forEach(name -> settings.put(file(Kind.OVERRIDE, name), new TreeSet<>()));
-        files.envFilePaths().forEach(path -> settings.put(file(Kind.ENV_FILE, path), new TreeSet<>()));
+        files.envFilePaths()
+                .forEach(path -> settings.put(
+                        file(Kind.ENV_FILE, path),
+                        new TreeSet<>(
+                                tracking.get(path) == GitClone.Tracking.AS_TRACKED
+                                        ? List.of()
+                                        : List.of(DeployInput.UNCOMMITTED))));
         trace.of(service).forEach((setting, uses) -> {
             for (InputTrace.Use found : uses) {
                 var use = new InputTrace.Use(found.kind(), found.name(), found.supplied());

@@ -57,7 +57,7 @@ record RememberedFiles(
                 .toList();
         Checkout checkout = checkout();
         List<Source> sources = remembered.sources().stream()
-                .filter(source -> (remembered.sources().size() == 1 || !checkout.isOtherThan(source.remotes()))
+                .filter(source -> !checkout.isOtherThan(source.remotes())
                         && (live.isEmpty() || source.services().stream().anyMatch(live::contains)))
                 .toList();
         List<RememberedFiles> here = sources.stream()
@@ -102,7 +102,11 @@ record RememberedFiles(
                 boolean isPastProject = !found.isEmpty()
                         && !root.startsWith(directory(found.getFirst()))
                         && !directory(first).startsWith(directory(found.getFirst()));
-                return isPastProject ? Optional.empty() : at(root, source, envFiles, found);
+                boolean isOtherProject = source.directory().isPresent()
+                        && GitClone.pathOf(directory(first))
+                                .filter(path -> !source.directory().get().equals(path))
+                                .isPresent();
+                return isPastProject || isOtherProject ? Optional.empty() : at(root, source, envFiles, found);
             }
             if (Files.exists(root.resolve(".git"))) {
                 break;
@@ -152,11 +156,6 @@ record RememberedFiles(
         }
     }
 
-    /** Whether the working directory is known to be a clone of another repository than the one that they came from. */
-    boolean areOfOtherRepository() {
-        return checkout().isOtherThan(source.remotes());
-    }
-
     private static Checkout checkout() {
         return GitClone.containing(workingDirectory())
                 .map(clone -> new Checkout(clone.remotes(), List.of()))
@@ -167,8 +166,7 @@ record RememberedFiles(
     static Optional<RememberedFiles> findIfCertain(
             CommandContext context, RememberedDeploys remembered, boolean namesEnvFiles) {
         try {
-            return find(context, remembered, List.of(), namesEnvFiles, false)
-                    .filter(files -> !files.areOfOtherRepository());
+            return find(context, remembered, List.of(), namesEnvFiles, false);
         } catch (CommandException _) {
             return Optional.empty();
         }

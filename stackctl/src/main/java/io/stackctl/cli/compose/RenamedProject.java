@@ -66,6 +66,7 @@ record RenamedProject(StackSpec stack, Set<String> defined, Path directory) {
 
     private boolean isThisProject(DeployRecord.Source source) {
         return source.project()
+                && source.namedAfterDirectory()
                 && source.directory().isPresent()
                 && source.directory().equals(GitClone.pathOf(directory))
                 && GitClone.containing(directory)

@@ -81,6 +81,7 @@ public final class StackInput {
     private @Nullable List<RememberedDeploys> remembered;
 
     private Optional<RememberedFiles> recalledFiles = Optional.empty();
+    private boolean namesEnvFiles;
 
     @Option(
             names = {"-V", "--renew-anon-volumes"},
@@ -191,7 +192,7 @@ public final class StackInput {
         }
         List<ServiceState> services = liveServices(connection.client(), stack);
         if (recallsFiles) {
-            boolean namesEnvFiles = !compose.envFiles().isEmpty()
+            namesEnvFiles = !compose.envFiles().isEmpty()
                     || !context.environment()
                             .getOrDefault("COMPOSE_ENV_FILES", "")
                             .isEmpty();
@@ -349,7 +350,11 @@ public final class StackInput {
         file.services().forEach((name, service) -> locations.put(name, DiagnosticAnnotations.location(service.span())));
         locations.keySet().removeIf(name -> skipped.contains(stack + "_" + name));
         var source = DeploySources.find(connection, stack, rememberedOf(stack), directory, isProject());
-        var inputs = new InputReport(context, files, converted.stack().orElseThrow());
+        var inputs = new InputReport(
+                context,
+                files,
+                converted.stack().orElseThrow(),
+                recalledFiles.filter(_ -> !namesEnvFiles).map(RememberedFiles::source));
         if (rememberedOf(stack).isEmpty() && connection.client().stack(stack).isEmpty()) {
             context.printNotice(TerminalText.singleLine(inputs.describeFirstDeploy(spec)));
         }

@@ -400,6 +400,19 @@ class DefaultRollbackTest {
     }
 
     @Test
+    void aRollbackDuringTheTrialPromisesNothing() {
+        String web = unset("web %s start-first");
+        String report = unset("report %s pre-deploy=good depends_on=web condition=HEALTHY");
+        deploy(web.formatted("strict:1"), report.formatted("good:1"));
+        steps.accepted(command(file("a", web.formatted("good:2"), report.formatted("broken:2"))));
+        while (revision().restores().isEmpty()) {
+            observe(Duration.ofMillis(100));
+        }
+
+        assertThat(steps.refused(ROLLBACK)).contains("still trying the old version of service a_web");
+    }
+
+    @Test
     void aMigrationThatTheReleaseOnlyRepeatsKeepsNothing() {
         String migrate = unset("migrate batch:1 one-shot lifecycle");
         String web = unset("web %s lifecycle" + AFTER_MIGRATION);

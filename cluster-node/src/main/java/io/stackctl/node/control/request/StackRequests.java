@@ -196,7 +196,8 @@ public final class StackRequests {
         public Optional<Refusal.Declined> remainder(ClusterState after) {
             return switch (intent) {
                 case RollbackIntent.Abort _, RollbackIntent.ToRevision _ -> Optional.empty();
-                case RollbackIntent.Back _, RollbackIntent.BackFrom _ -> StackRollback.remainder(after, stack);
+                case RollbackIntent.Back _, RollbackIntent.BackFrom _ ->
+                    StackRollback.remainder(after, stack, options.purpose());
             };
         }
 

@@ -20,6 +20,7 @@ import io.stackctl.release.Rollbacks;
 import io.stackctl.wire.LockHolder;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -56,7 +57,7 @@ public final class RollbackCommand implements Callable<Integer>, ProjectCommand,
             paramLabel = "N|previous",
             description =
                     "Revision to restore; previous is the one before the latest release, and spares upgraded data")
-    private String target = "";
+    private @Nullable String target;
 
     @Option(
             names = {"-m", "--message"},
@@ -119,10 +120,10 @@ public final class RollbackCommand implements Callable<Integer>, ProjectCommand,
 
     /** 0 unless {@code --to} has a number. */
     private long targetRevision() throws CommandException {
-        if (target.isEmpty() || target.equals(PREVIOUS)) {
+        if (target == null || target.equals(PREVIOUS)) {
             return 0;
         }
-        if (!target.matches("\\d{1,18}")) {
+        if (!target.matches("[1-9]\\d{0,17}")) {
             throw CommandException.error("--to must be previous, or a revision number as shown by stackctl history");
         }
         return Long.parseLong(target);
@@ -138,7 +139,7 @@ public final class RollbackCommand implements Callable<Integer>, ProjectCommand,
     }
 
     private RollbackPurpose purpose(Optional<StackRevision> current) {
-        if (target.equals(PREVIOUS)) {
+        if (PREVIOUS.equals(target)) {
             return new RollbackPurpose.Previous();
         }
         if (current.isPresent()
