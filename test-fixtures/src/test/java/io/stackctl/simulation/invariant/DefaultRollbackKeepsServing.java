@@ -1,5 +1,7 @@
 package io.stackctl.simulation.invariant;
 
+import static java.util.Objects.requireNonNull;
+
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Service;
@@ -78,7 +80,7 @@ public final class DefaultRollbackKeepsServing implements Invariant {
             if (current != null && current.result() == StackRevision.Result.ROLLING) {
                 continue;
             }
-            Promise promise = promises.remove(id);
+            Promise promise = requireNonNull(promises.remove(id));
             if (current != null
                     && current.number() == promise.revision()
                     && current.result() != StackRevision.Result.FAILED) {

@@ -1,5 +1,7 @@
 package io.stackctl.simulation.operator;
 
+import static java.util.Objects.requireNonNull;
+
 import io.stackctl.simulation.engine.Images;
 import io.stackctl.spec.ServiceSpec.Dependencies.Condition;
 import java.util.ArrayList;
@@ -42,13 +44,13 @@ public final class UndoScript {
             service.reserves = random.nextInt(10) == 0 && service.replicas == 1 && name.equals("web");
             services.put(name, service);
         }
-        ServiceFile web = services.get("web");
+        ServiceFile web = service("web");
         if (random.nextInt(4) == 0) {
-            services.get("worker").volumes.add("data");
+            service("worker").volumes.add("data");
         }
         if (random.nextBoolean()) {
-            services.get("report").dependsOn = "web";
-            services.get("report").condition = Condition.HEALTHY;
+            service("report").dependsOn = "web";
+            service("report").condition = Condition.HEALTHY;
         }
         if (random.nextBoolean()) {
             web.preDeploy = "good";
@@ -59,6 +61,10 @@ public final class UndoScript {
             release(release);
         }
         return List.copyOf(script);
+    }
+
+    private ServiceFile service(String name) {
+        return requireNonNull(services.get(name));
     }
 
     private void addMigration(ServiceFile web, boolean lifecycle) {

@@ -129,11 +129,11 @@ class OldMigrationTest {
     @EnumSource
     void theFailureCountsIfTheMigrationHasTheSameCode(Shape shape) {
         StackFile file = file(shape, "good:1", "good:1");
-        file.services().get("migrate").ownSecret = true;
+        Objects.requireNonNull(file.services().get("migrate")).ownSecret = true;
         steps.accepted(ReleaseSteps.deploy(file, 0));
         steps.outcome();
         StackFile rotated = new StackFile("a", file(shape, "good:1", "good:2").services(), 1, false);
-        rotated.services().get("migrate").ownSecret = true;
+        Objects.requireNonNull(rotated.services().get("migrate")).ownSecret = true;
         steps.accepted(ReleaseSteps.deploy(rotated, 1));
         steps.outcome();
 
