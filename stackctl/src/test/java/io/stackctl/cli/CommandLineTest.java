@@ -97,7 +97,7 @@ class CommandLineTest {
                 "ls -o xml ~ invalid argument \"xml\" for \"-o, --output\" flag: must be one of table, json, yaml",
                 "ls -o json --format json ~ --format and -o cannot be used together",
                 "-H http://1.2.3.4 ls ~ invalid host http://1.2.3.4",
-                "deploy x ~ specify a Compose file (with --compose-file), or use --project",
+                "deploy x ~ no daemon at unix:///run/stackctl/stackctl.sock",
                 "deploy -c a.yml --resolve-image maybe x ~ invalid option maybe for flag --resolve-image",
                 "ls ~ no daemon at unix:///run/stackctl/stackctl.sock",
                 "-H unix:///x.sock ls ~ no daemon at unix:///x.sock",
@@ -109,6 +109,16 @@ class CommandLineTest {
         assertThat(run.err()).startsWith(text);
         assertThat(run.code()).isEqualTo(1);
         assertThat(run.out()).isEmpty();
+    }
+
+    @Test
+    void aStackThatTheClusterDoesNotKnowNeedsItsFiles() {
+        try (var cluster = new FakeCluster()) {
+            var run = CommandRun.of(cluster, "deploy", "x");
+            assertThat(run.err()).startsWith("specify a Compose file (with --compose-file), or use --project");
+            assertThat(run.code()).isEqualTo(1);
+            assertThat(run.out()).isEmpty();
+        }
     }
 
     @Test

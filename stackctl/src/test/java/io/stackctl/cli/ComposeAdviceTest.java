@@ -123,9 +123,12 @@ class ComposeAdviceTest {
         "diff --profile ops, diff --profile ops --project"
     })
     void upWithoutFilesIsShownWithProject(String line, String instead) {
-        var run = CommandRun.withoutDaemon(line.split(" ", -1));
-        assertThat(run.err()).contains("run: stackctl " + instead + "\n");
-        assertThat(run.code()).isEqualTo(1);
+        try (var cluster = new FakeCluster()) {
+            var run = CommandRun.of(cluster, line.split(" ", -1));
+            assertThat(run.err()).contains("run: stackctl " + instead + "\n");
+            assertThat(run.code()).isEqualTo(1);
+            assertThat(cluster.deploys).isEmpty();
+        }
     }
 
     @ParameterizedTest
