@@ -277,8 +277,14 @@ final class InputChanges {
                 && !recorded.settings().contains(DeployInput.UNCOMMITTED);
     }
 
+    /** A runner may keep the first files that it generates, so consent to one of a series covers the whole series. */
     private void step(Cause cause, DeployInput from, DeployInput to, SortedSet<String> settings) {
-        add(new Found(cause, from, Optional.of(to), settings, step(from.isTemporary() ? "*" : from.name(), to.name())));
+        String series = shape(to.name());
+        Optional<Allowance> allowance =
+                cause == Cause.OTHER_DEFINITION && shape(from.name()).equals(series)
+                        ? step(series, series)
+                        : step(from.isTemporary() ? "*" : from.name(), to.name());
+        add(new Found(cause, from, Optional.of(to), settings, allowance));
     }
 
     /** A step has a direction: a move to production's file must not allow the way back. */

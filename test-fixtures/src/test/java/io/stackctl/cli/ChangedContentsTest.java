@@ -174,7 +174,7 @@ class ChangedContentsTest {
                 "history --changes pool",
                 "history --changes -o json pool",
                 "status pool",
-                "rollback pool",
+                "rollback --to previous pool",
                 "deploy --progress json" + files)) {
             var run = ProcessRun.interactively(cluster, variables, words(line));
             assertThat(run.code()).as("%s: %s", line, run).isZero();

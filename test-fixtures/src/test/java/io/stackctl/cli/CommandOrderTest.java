@@ -218,7 +218,8 @@ class CommandOrderTest {
 
     /** Starts a deploy, and returns once it is building. */
     private Pipeline building(String services, String options) throws Exception {
-        String name = "pipeline-" + pipelines.size();
+        // Five digits make it a generated name, so the files count as one source.
+        String name = "pipeline-" + (10_000 + pipelines.size());
         Path file = shop.write(name + ".yml", "services:\n" + services);
         var variables = Map.of(
                 "PATH", directory.toString(), "GATE", directory.resolve(name).toString());

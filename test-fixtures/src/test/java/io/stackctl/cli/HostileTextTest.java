@@ -39,7 +39,7 @@ class HostileTextTest {
         cluster.engine().warn(HOSTILE);
         var label = "note=" + HOSTILE;
         var content = Files.writeString(directory.resolve("content"), HOSTILE).toString();
-        good("deploy", "-d", "--resolve-image", "never", "-m", HOSTILE, "-c", file("one.yml", HOSTILE), "demo");
+        good("deploy", "-d", "--resolve-image", "never", "-m", HOSTILE, "-c", file("stack.yml", HOSTILE), "demo");
         good("node", "update", "--label-add", label, node());
         good("network", "create", "--label", label, "edge");
         good("secret", "create", "--label", label, "hidden", content);
@@ -60,7 +60,7 @@ class HostileTextTest {
                 "the failure is an event",
                 LIMIT,
                 () -> good("events").contains("evil\\u001b") && good("events").contains("unhealthy"));
-        file("two.yml", HOSTILE + "hunter2");
+        file("stack.yml", HOSTILE + "hunter2");
     }
 
     @AfterAll
@@ -102,7 +102,7 @@ class HostileTextTest {
 
     private static String[] arguments(String line) {
         return line.replace("NODE", node())
-                .replace("FILE", directory.resolve("two.yml").toString())
+                .replace("FILE", directory.resolve("stack.yml").toString())
                 .split(" ");
     }
 

@@ -321,6 +321,20 @@ class InputHazardsTest {
     }
 
     @Test
+    void numberedFirstFilesThatARunnerKeepsAreRefusedOnlyOnce() throws IOException {
+        for (String name : List.of("release-1", "release-2", "release-3", "staging")) {
+            shop.write(
+                    name + ".yml", "services: {web: {image: 'app:1', environment: {A: " + name + "}, " + FAST + "}}");
+        }
+        shop.passes("-c @release-1.yml");
+        shop.refuses("-c @release-2.yml", "input:release-1.yml");
+        shop.passes("-c @release-2.yml --accept input:release-1.yml");
+
+        shop.passes("-c @release-3.yml");
+        shop.refuses("-c @staging.yml", "input:release-3.yml");
+    }
+
+    @Test
     void aVariableWithADefaultBecomesOptionalUnlessItHoldsAPassword() throws IOException {
         shop.write(
                 "web.yml",
