@@ -61,7 +61,7 @@ class RolesTest {
     }
 
     private String file(String image) throws IOException {
-        return Files.writeString(directory.resolve(image.replace(':', '-') + ".yml"), """
+        return Files.writeString(directory.resolve("stack.yml"), """
                 services:
                   web:
                     image: "%s"

@@ -211,7 +211,7 @@ class SingleNodeTest {
 
             // Without tasks it is only a warning. After that the port is no longer new, just as if it had been taken
             // later.
-            var idle = host.write("idle.yml", stack(TestImages.ECHO).replace("replicas: 2", "replicas: 0"));
+            var idle = host.write("stack.yml", stack(TestImages.ECHO).replace("replicas: 2", "replicas: 0"));
             assertThat(host.query("deploy", "--detach", "-c", idle.toString(), "demo")
                             .errors())
                     .contains("WARNING: service demo_web", holder);

@@ -11,6 +11,8 @@ import io.stackctl.plan.StoppedServices;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 
 /** Refuses a request whose hazards are not all accepted, and otherwise records the consent with its changes. */
 public final class HazardGate {
@@ -21,13 +23,23 @@ public final class HazardGate {
 
     /** Plans the request, and judges its hazards. */
     public static <T> Request.Decision<T> decide(Request<T> request, ClusterState state, Request.Context context) {
+        return decide(request, state, context, _ -> Optional.empty());
+    }
+
+    /** The refusal that {@code forbidden} finds comes before any hazard, because consent could not lift it. */
+    static <T> Request.Decision<T> decide(
+            Request<T> request,
+            ClusterState state,
+            Request.Context context,
+            Function<List<Change>, Optional<RequestError>> forbidden) {
         return switch (request.plan(state, context)) {
             case Request.Decision<T> decision -> decision;
             case Planned.Hazardous<T>(var change, var risk) -> {
                 List<Hazard> unaccepted = risk.consent().unaccepted(risk.hazards());
                 yield unaccepted.isEmpty()
                         ? change.mapChanges(changes -> withConsent(state, changes, risk, context.now()))
-                        : new Planned.Refused<>(refusal(unaccepted, risk));
+                        : new Planned.Refused<>(
+                                forbidden.apply(change.changes()).orElseGet(() -> refusal(unaccepted, risk)));
             }
         };
     }

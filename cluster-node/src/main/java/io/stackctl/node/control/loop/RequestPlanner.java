@@ -51,10 +51,13 @@ final class RequestPlanner {
     }
 
     private <T> void add(Message.Submission<T> submission, LoopIteration iteration, Request.Context context) {
-        switch (HazardGate.decide(submission.request(), iteration.draft(), context)) {
+        Function<List<Change>, Optional<RequestError>> forbidden =
+                changes -> PolicyRefusals.ofRequest(submission.principal(), iteration.draft(), changes);
+        switch (HazardGate.decide(submission.request(), iteration.draft(), context, forbidden)) {
             case Request.Planned.Refused<T>(var refusal) -> refuse(submission, refusal);
             case Request.Planned.Accepted<T>(var changes, var reply) ->
-                PolicyRefusals.ofRequest(submission.principal(), iteration.draft(), changes)
+                forbidden
+                        .apply(changes)
                         .or(() -> budget.refusal(iteration.draft(), changes))
                         .or(() -> ImageCatalog.refusal(iteration.draft(), changes)
                                 .map(cause -> RequestError.of(RequestError.Kind.INVALID, cause)))
