@@ -64,8 +64,12 @@ final class RollbackTrial {
     }
 
     private static Optional<MigratedSchema> unproven(TickDraft draft, Service service) {
-        return MigratedSchema.during(draft.state(), service)
-                .filter(schema -> schema.needsTrial(service)
-                        && schema.proofs(service).noneMatch(time -> SlotRolloutStates.hasPassed(draft, service, time)));
+        Optional<MigratedSchema> during = MigratedSchema.during(draft.state(), service);
+        if (during.filter(schema -> schema.protectedTasks(service).findAny().isPresent())
+                .isPresent()) {
+            draft.keepAwake(service); // The end of another service's migration does not trigger an examination.
+        }
+        return during.filter(schema -> schema.needsTrial(service)
+                && schema.proofs(service).noneMatch(time -> SlotRolloutStates.hasPassed(draft, service, time)));
     }
 }
