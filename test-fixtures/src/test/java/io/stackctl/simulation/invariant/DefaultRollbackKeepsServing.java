@@ -38,7 +38,7 @@ public final class DefaultRollbackKeepsServing implements Invariant {
         for (Change change : changes) {
             if (change instanceof Change.PutStack(var stack) && beginsRollback(stack)) {
                 StackRevision rollback = stack.revisions().getLast();
-                promises.put(stack.id(), new Promise(rollback.number(), servingByDefault(stack)));
+                promises.put(stack.id(), new Promise(rollback.number(), servingByDefault(stack, world.state)));
             }
         }
         before = world.state;
@@ -56,12 +56,16 @@ public final class DefaultRollbackKeepsServing implements Invariant {
                         .isPresent();
     }
 
-    /** A service that the failed release has added or started is meant to go. */
-    private List<ServiceId> servingByDefault(Stack stack) {
+    /**
+     * A service that the failed release has added or started is meant to go. So is one whose removal by hand has cancelled the
+     * release.
+     */
+    private List<ServiceId> servingByDefault(Stack stack, ClusterState after) {
         return stack.revisions().getLast().services().values().stream()
                 .flatMap(key -> before.services().get(key.service()).stream())
                 .filter(service -> before.spec(service).update().onFailureUnset() && serves(before, service.id()))
                 .map(Service::id)
+                .filter(id -> after.services().get(id).filter(Service::removing).isEmpty())
                 .toList();
     }
 
