@@ -287,7 +287,7 @@ final class InputChanges {
         add(new Found(cause, from, Optional.of(to), settings, allowance));
     }
 
-    /** A step has a direction: a move to production's file must not allow the way back. */
+    /** A step has a direction: a move to production's file must not allow the reverse move. */
     private static Optional<Allowance> step(String from, String to) {
         return Optional.of(new Allowance(Allowance.Kind.STEP, from + " -> " + to));
     }
