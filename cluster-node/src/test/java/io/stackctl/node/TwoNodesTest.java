@@ -231,7 +231,8 @@ class TwoNodesTest {
     }
 
     private <T> Request.Planned<T> plan(Request<T> request) {
-        return HazardGate.decide(request, store.state(), new Request.Context(Instant.now(), new RandomIds()));
+        return HazardGate.decide(
+                request, store.state(), new Request.Context(Instant.now(), new RandomIds()), _ -> Optional.empty());
     }
 
     @Test

@@ -70,7 +70,9 @@ public final class FailedRelease {
         services.put(draft.shortName(live.name()), key);
         String note = KeptServices.notRolledBack(
                 List.of(live.name()),
-                tried ? "its old version failed after the migration" : new KeptServices.Reason.Migrated().text(false));
+                tried
+                        ? "its old version failed, and the migration has completed"
+                        : new KeptServices.Reason.Migrated().text(false));
         draft.changes.add(new Change.PutStack(
                 Revisions.replaceCurrent(stack, rollback.withServices(services).withNote(note))));
         return List.copyOf(draft.changes);

@@ -309,11 +309,12 @@ final class KeptServices {
         if (protectsData()) {
             return new Refusal.Declined(
                     text + "; x-concurrent: true on the mount would allow that",
-                    Optional.of(new Refusal.Declined.WayBack("If the old image can use those files, run", command)));
+                    Optional.of(
+                            new Refusal.Declined.Alternative("If the old image can use those files, run", command)));
         }
         return new Refusal.Declined(
                 text,
-                Optional.of(new Refusal.Declined.WayBack("If it can use the new schema, run", command))
+                Optional.of(new Refusal.Declined.Alternative("If it can use the new schema, run", command))
                         .filter(_ -> reasons.containsValue(new Reason.Migrated())));
     }
 

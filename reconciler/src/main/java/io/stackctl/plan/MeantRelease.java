@@ -62,7 +62,7 @@ final class MeantRelease {
         return new Refusal.Declined(
                 reason,
                 previous()
-                        .map(target -> new Refusal.Declined.WayBack(
+                        .map(target -> new Refusal.Declined.Alternative(
                                 "To go back to revision " + target.number() + " anyway, run",
                                 Rollbacks.command(stack, target))));
     }
@@ -92,7 +92,7 @@ final class MeantRelease {
                 .map(target -> new Refusal.Declined(
                         "the automatic rollback is still trying the old version of " + KeptServices.subject(names)
                                 + " after a migration",
-                        Optional.of(new Refusal.Declined.WayBack(
+                        Optional.of(new Refusal.Declined.Alternative(
                                 "To go back without that trial, run", Rollbacks.command(stack, target)))));
     }
 
@@ -232,11 +232,11 @@ final class MeantRelease {
         String condition = KeptServices.of(current, target, policy).protectsData()
                 ? ", if the old image can use the files that the new one may have upgraded"
                 : "";
-        var wayBack = new Refusal.Declined.WayBack(
+        var alternative = new Refusal.Declined.Alternative(
                 "To restore revision " + target.number() + " completely" + condition + ", run",
                 Rollbacks.command(stack, target));
         return Optional.of(new Refusal.Declined(
                 KeptServices.subject(services) + (services.size() == 1 ? " still runs " : " still run ") + what,
-                Optional.of(wayBack)));
+                Optional.of(alternative)));
     }
 }

@@ -331,9 +331,9 @@ public sealed interface Refusal {
     }
 
     /** A rollback leaves a release in place, because undoing it could do harm, or the caller may mean another. */
-    record Declined(String reason, Optional<WayBack> wayBack) implements Refusal {
+    record Declined(String reason, Optional<Alternative> alternative) implements Refusal {
         /** The command that undoes the release all the same, and the words that introduce it. */
-        public record WayBack(String purpose, String command) {
+        public record Alternative(String purpose, String command) {
             public String text() {
                 return purpose + ": " + command;
             }
@@ -341,7 +341,7 @@ public sealed interface Refusal {
 
         @Override
         public String message() {
-            return reason + wayBack.map(way -> ". " + way.text()).orElse("");
+            return reason + alternative.map(command -> ". " + command.text()).orElse("");
         }
     }
 

@@ -57,8 +57,11 @@ final class ClusterBootstrap {
     }
 
     private static List<Change> changes(Peer founder) {
-        var planned =
-                HazardGate.decide(by(founder), ClusterState.EMPTY, new Request.Context(Instant.now(), new RandomIds()));
+        var planned = HazardGate.decide(
+                by(founder),
+                ClusterState.EMPTY,
+                new Request.Context(Instant.now(), new RandomIds()),
+                _ -> Optional.empty());
         return switch (planned) {
             case Request.Planned.Accepted<Boolean>(var changes, var _) -> changes;
             case Request.Planned.Refused<Boolean>(var refusal) -> throw new AssertionError(refusal);

@@ -126,7 +126,8 @@ public final class Handlers {
         return HazardGate.decide(
                 consent.isEmpty() ? request : NestedRequests.accepting(request, consent),
                 world.leader.withPendingRequests(),
-                new Request.Context(world.now, world.leader::newId));
+                new Request.Context(world.now, world.leader::newId),
+                _ -> Optional.empty());
     }
 
     private <T> Optional<T> apply(Request.Decision<T> planned) {

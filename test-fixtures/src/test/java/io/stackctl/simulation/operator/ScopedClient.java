@@ -88,8 +88,8 @@ public final class ScopedClient {
     public boolean run(Call command, Grant enforced) {
         var before = world.leader.withPendingRequests();
         var planned = request(command)
-                .map(request ->
-                        HazardGate.decide(request, before, new Request.Context(world.now, world.leader::newId)));
+                .map(request -> HazardGate.decide(
+                        request, before, new Request.Context(world.now, world.leader::newId), _ -> Optional.empty()));
         if (!(planned.orElse(null) instanceof Request.Planned.Accepted<?> accepted)) {
             return false;
         }

@@ -372,8 +372,8 @@ class DefaultRollbackTest {
         good:1        | start-first          | good:1 |
         good:1        |                      | good:2 | cannot be tried
         strict:1      |                      | good:2 | cannot be tried
-        strict:1      | start-first          | good:2 | failed after the migration
-        strict-late:1 | start-first          | good:2 | failed after the migration
+        strict:1      | start-first          | good:2 | failed, and the migration has completed
+        strict-late:1 | start-first          | good:2 | failed, and the migration has completed
         good:1        | start-first reserves | good:2 | cannot be tried
         """)
     void afterAMigrationTheNewVersionServesUntilTheOldOneHasProvedItself(

@@ -32,6 +32,7 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -268,7 +269,8 @@ class SameWarningsTest {
 
     /** Leaves the cluster as it is, so that every path starts from the same state. */
     private <T> T reply(Request<T> request) {
-        return switch (HazardGate.decide(request, world.state, new Request.Context(world.now, world.leader::newId))) {
+        return switch (HazardGate.decide(
+                request, world.state, new Request.Context(world.now, world.leader::newId), _ -> Optional.empty())) {
             case Request.Planned.Accepted<T>(var _, var reply) ->
                 reply.apply(world.state.revision().next());
             case Request.Planned.Refused<T>(var why) -> throw new AssertionError(why.message());

@@ -84,7 +84,7 @@ final class DeployReplies {
         var builder = reply(begun, request.stack(), after).toBuilder();
         request.remainder(after)
                 .ifPresent(left -> builder.setRemainder(left.reason())
-                        .addAllRemainderAdvice(left.wayBack().map(Refusal.Declined.WayBack::text).stream()
+                        .addAllRemainderAdvice(left.alternative().map(Refusal.Declined.Alternative::text).stream()
                                 .toList()));
         DeployReply reply = builder.build();
         if (!reply.getChanged() || begun.plan().isEmpty()) {

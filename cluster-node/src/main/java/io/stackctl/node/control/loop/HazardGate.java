@@ -21,13 +21,11 @@ public final class HazardGate {
 
     private HazardGate() {}
 
-    /** Plans the request, and judges its hazards. */
-    public static <T> Request.Decision<T> decide(Request<T> request, ClusterState state, Request.Context context) {
-        return decide(request, state, context, _ -> Optional.empty());
-    }
-
-    /** The refusal that {@code forbidden} finds comes before any hazard, because consent could not lift it. */
-    static <T> Request.Decision<T> decide(
+    /**
+     * Plans the request, and judges its hazards. The refusal that {@code forbidden} finds comes before any hazard, because
+     * consent could not lift it.
+     */
+    public static <T> Request.Decision<T> decide(
             Request<T> request,
             ClusterState state,
             Request.Context context,

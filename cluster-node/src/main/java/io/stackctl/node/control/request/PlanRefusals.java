@@ -42,11 +42,11 @@ public final class PlanRefusals {
      * otherwise the kind of the first reason.
      */
     public static RequestError refusal(List<Refusal> reasons) {
-        if (reasons.getFirst() instanceof Declined(var reason, var wayBack)) {
+        if (reasons.getFirst() instanceof Declined(var reason, var alternative)) {
             return new RequestError(
                     RequestError.Kind.HAZARD,
                     "nothing was rolled back: " + reason,
-                    wayBack.map(Declined.WayBack::text).stream().toList());
+                    alternative.map(Declined.Alternative::text).stream().toList());
         }
         var unplaceable = reasons.stream()
                 .filter(Unplaceable.class::isInstance)

@@ -50,7 +50,8 @@ class FederationRequestsTest {
 
     /** Applies the request, and returns its refusal or an empty string. */
     private <T> String query(Request<T> request) {
-        return switch (HazardGate.decide(request, state, new Request.Context(now, new RandomIds()))) {
+        return switch (HazardGate.decide(
+                request, state, new Request.Context(now, new RandomIds()), _ -> Optional.empty())) {
             case Request.Planned.Refused<T>(var refusal) -> refusal.message();
             case Request.Planned.Accepted<T>(var changes, var _) -> {
                 state = state.with(changes);

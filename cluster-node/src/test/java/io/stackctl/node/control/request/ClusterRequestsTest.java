@@ -48,7 +48,8 @@ class ClusterRequestsTest {
                 Optional.empty(),
                 logs,
                 images);
-        return switch (HazardGate.decide(request, with(before), new Request.Context(Instant.EPOCH, () -> "id"))) {
+        return switch (HazardGate.decide(
+                request, with(before), new Request.Context(Instant.EPOCH, () -> "id"), _ -> Optional.empty())) {
             case Request.Planned.Refused<?>(var why) -> why.message();
             case Request.Planned.Accepted<?> accepted -> {
                 var after = with(before).with(accepted.changes()).settings();
@@ -73,7 +74,8 @@ class ClusterRequestsTest {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty());
-        return switch (HazardGate.decide(request, with(before), new Request.Context(Instant.EPOCH, () -> "id"))) {
+        return switch (HazardGate.decide(
+                request, with(before), new Request.Context(Instant.EPOCH, () -> "id"), _ -> Optional.empty())) {
             case Request.Planned.Refused<?>(var why) -> why.message();
             case Request.Planned.Accepted<?> accepted -> {
                 var after = with(before);
