@@ -84,7 +84,11 @@ public final class Table<K extends Comparable<K>, V> implements Iterable<V> {
         return Optional.empty();
     }
 
+    @SuppressWarnings("ReferenceEquality") // Most lookups use the very key that the row was stored with.
     private static <K extends Comparable<K>> int compare(K key, long prefix, Row<K, ?> row) {
+        if (key == row.key) {
+            return 0;
+        }
         return prefix != row.prefix ? Long.compare(prefix, row.prefix) : key.compareTo(row.key);
     }
 

@@ -93,8 +93,11 @@ final class LateWrites implements Stage {
     }
 
     private static Optional<Task> lastToRun(SlotTasks slotTasks, Task except) {
-        return slotTasks.tasks().reversed().stream()
-                .filter(task -> task.hasRun() && !task.equals(except))
-                .findFirst();
+        for (Task task : slotTasks.tasks().reversed()) {
+            if (task.hasRun() && !task.equals(except)) {
+                return Optional.of(task);
+            }
+        }
+        return Optional.empty();
     }
 }

@@ -24,7 +24,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /*
@@ -40,19 +39,23 @@ final class TickDraft {
     /** Stages ask for the spec of the same service several times for each of its tasks. */
     private record SpecLookup(Service service, Table<SpecKey, ServiceSpec> specs, ServiceSpec spec) {}
 
+    /** Every stage asks for the examined services, and most stages change none. */
+    private record Examined(Table<ServiceId, Service> all, List<Service> services) {}
+
     private final ClusterState before;
     private final Observed observed;
     private final Ids ids;
     private final TickWork work;
     private final Edits edits = new Edits();
     private final WakeConditions wakeConditions = new WakeConditions();
-    private final TreeMap<ServiceId, SlotIndex> slotIndexes = new TreeMap<>();
+    private Table<ServiceId, SlotIndex> slotIndexes = Table.empty();
     private Optional<Revision> applied = Optional.empty();
     private final AddressUsage addresses = new AddressUsage();
     private final NetworkNames networks;
     private final VolumeScheduler volumes;
     private ClusterState state;
     private @Nullable SpecLookup lastLookup;
+    private @Nullable Examined examined;
     private int nextOrdinal;
     private int characters;
     private boolean changeLimitReached;
@@ -180,20 +183,28 @@ final class TickDraft {
      * The services to examine, including the changes of earlier stages. Empty once the tick has reached its change
      * limit.
      */
+    @SuppressWarnings("ReferenceEquality") // An unchanged table is the same object.
     List<Service> services() {
         if (isExhausted()) {
             return List.of();
         }
-        var services = new ArrayList<Service>(work.dirtyServices().size());
-        for (var id : work.dirtyServices()) {
-            state.services().get(id).ifPresent(services::add);
+        if (examined == null || examined.all() != state.services()) {
+            var services = new ArrayList<Service>(work.dirtyServices().size());
+            for (var id : work.dirtyServices()) {
+                state.services().get(id).ifPresent(services::add);
+            }
+            examined = new Examined(state.services(), List.copyOf(services));
         }
-        return List.copyOf(services);
+        return examined.services();
     }
 
     SlotIndex slotIndex(Service service) {
-        return slotIndexes.computeIfAbsent(
-                service.id(), id -> SlotIndex.of(state.tasks().of(id)));
+        SlotIndex index = slotIndexes.get(service.id()).orElse(null);
+        if (index == null) {
+            index = SlotIndex.of(state.tasks().of(service.id()));
+            slotIndexes = slotIndexes.with(service.id(), index);
+        }
+        return index;
     }
 
     @SuppressWarnings("ReferenceEquality") // Both are immutable, so the same objects give the same result.
@@ -278,7 +289,10 @@ final class TickDraft {
     }
 
     boolean put(List<Change> changes) {
-        int addedCharacters = changes.stream().mapToInt(TickDraft::characters).sum();
+        int addedCharacters = 0;
+        for (var change : changes) {
+            addedCharacters += characters(change);
+        }
         boolean tooLong = characters + addedCharacters > Limits.CHARACTERS_PER_TICK;
         // A batch that exceeds a limit by itself gets a tick of its own. Otherwise it would never be applied.
         if (edits.size() > 0 && (tooLong || edits.size() + changes.size() > Limits.CHANGES_PER_TICK)) {
@@ -302,10 +316,10 @@ final class TickDraft {
     /** Updates the cached slot indexes. Must be called before {@code change} is applied to the state. */
     private void updateSlotIndexes(Change change) {
         switch (change) {
-            case Change.PutTask(var task) ->
-                Optional.ofNullable(slotIndexes.get(task.service())).ifPresent(index -> index.put(task));
+            case Change.PutTask(var task) -> slotIndexes.get(task.service()).ifPresent(index -> index.put(task));
             case Change.RemoveTask(var key) ->
-                Optional.ofNullable(slotIndexes.get(key.service()))
+                slotIndexes
+                        .get(key.service())
                         .ifPresent(index -> state.tasks().get(key).ifPresent(index::remove));
             default -> {}
         }

@@ -2,6 +2,7 @@ package io.stackctl.reconcile;
 
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.Network;
+import io.stackctl.cluster.NetworkId;
 import io.stackctl.cluster.Service;
 import io.stackctl.rollout.FormerAddresses;
 import io.stackctl.spec.EndpointMode;
@@ -10,7 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * Allocates a service's virtual IPs, one on each of its networks. They are independent of the tasks, so clients can
@@ -21,18 +21,23 @@ final class VirtualIpAllocator {
 
     /** Allocates the missing virtual IPs. {@link ReservedAddresses} releases them. */
     static void allocate(TickDraft draft) {
-        var services =
-                draft.services().stream().filter(service -> !service.removing()).toList();
+        var services = new ArrayList<Service>();
+        var networks = new ArrayList<NetworkId>();
+        for (var service : draft.services()) {
+            List<Optional<Network>> missing = service.removing() ? List.of() : networksWithoutVip(draft, service);
+            if (!missing.isEmpty()) {
+                services.add(service);
+                missing.forEach(network -> network.filter(found -> found.vxlan().isPresent())
+                        .ifPresent(found -> networks.add(found.id())));
+            }
+        }
+        if (services.isEmpty()) {
+            return;
+        }
         // Loading the addresses of a network visits every task of the cluster, so all networks are loaded together.
-        var networks = services.stream()
-                .flatMap(service -> networksWithoutVip(draft, service))
-                .flatMap(Optional::stream)
-                .filter(network -> network.vxlan().isPresent())
-                .map(Network::id)
-                .toList();
         draft.addresses().load(draft.state(), networks);
         for (var service : services) {
-            for (var network : networksWithoutVip(draft, service).toList()) {
+            for (var network : networksWithoutVip(draft, service)) {
                 if (!network.map(found -> allocate(draft, service, found)).orElse(false)) {
                     draft.keepAwake(service);
                 }
@@ -41,15 +46,21 @@ final class VirtualIpAllocator {
     }
 
     /** The networks on which the service still needs a virtual IP. An empty element is a network that does not exist yet. */
-    private static Stream<Optional<Network>> networksWithoutVip(TickDraft draft, Service service) {
+    private static List<Optional<Network>> networksWithoutVip(TickDraft draft, Service service) {
         var spec = draft.spec(service);
-        return spec.networks().stream()
-                .filter(attachment -> spec.endpointMode() == EndpointMode.VIP
-                        && !draft.networks().needsNoAddress(attachment))
-                .map(attachment -> draft.networks().find(attachment.network()))
-                .filter(network -> network.map(found -> found.spec().spansNodes()
-                                && !service.addresses().containsKey(found.id()))
-                        .orElse(true));
+        var missing = new ArrayList<Optional<Network>>();
+        for (var attachment : spec.networks()) {
+            if (spec.endpointMode() == EndpointMode.VIP && !draft.networks().needsNoAddress(attachment)) {
+                Optional<Network> network = draft.networks().find(attachment.network());
+                if (network.isEmpty()
+                        || (network.get().spec().spansNodes()
+                                && !service.addresses()
+                                        .containsKey(network.get().id()))) {
+                    missing.add(network);
+                }
+            }
+        }
+        return missing;
     }
 
     /** Returns false if the network has no VXLAN yet or no free address. */

@@ -40,7 +40,11 @@ public final class Constraints {
 
     /** Like {@link #match}, but resolves the keys once, for use on many nodes. */
     public static Predicate<Node> all(List<Constraint> constraints) {
-        return constraints.stream().map(Constraints::matcher).reduce(_ -> true, Predicate::and);
+        Predicate<Node> all = _ -> true;
+        for (Constraint constraint : constraints) {
+            all = all.and(matcher(constraint));
+        }
+        return all;
     }
 
     private static Predicate<Node> matcher(Constraint constraint) {

@@ -49,9 +49,15 @@ public final class CommandTree {
         return index;
     }
 
-    static CommandLine build(CommandContext context, String... arguments) {
+    /** The root command with the global options, but without subcommands. */
+    static CommandLine root(CommandContext context) {
         var root = commandLine(new Stackctl(context));
         root.addMixin("globals", context.globals());
+        return root;
+    }
+
+    static CommandLine build(CommandContext context, String... arguments) {
+        var root = root(context);
         addSubcommands(root, context, Commands.ALL, arguments, 0);
         customize(root);
         return root;

@@ -135,7 +135,9 @@ public final class Stackctl implements Callable<Integer> {
 
     private static Optional<String> composeAdvice(CommandContext context, String... arguments) {
         return ComposeLine.advice(context, List.of(arguments), path -> {
-            CommandLine command = CommandTree.build(context, path.toArray(String[]::new));
+            CommandLine command = path.isEmpty()
+                    ? CommandTree.root(context)
+                    : CommandTree.build(context, path.toArray(String[]::new));
             for (String name : path) {
                 command = command.getSubcommands().getOrDefault(name, command);
             }
