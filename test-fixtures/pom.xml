@@ -37,6 +37,8 @@
     <it.engines.skip>true</it.engines.skip>
     <it.pairs.skip>${it.engines.skip}</it.pairs.skip>
     <it.options/>
+    <!-- The reconciler has no hot spot, but many calls with several targets. So the compiler inlines less deeply, and also inlines targets that are merely the most frequent. -->
+    <it.simulation>-XX:MaxInlineLevel=9 -XX:FreqInlineSize=75 -XX:InlineSmallCode=1000 -XX:TypeProfileWidth=4 -XX:TypeProfileMajorReceiverPercent=25 -XX:+UseCompactObjectHeaders</it.simulation>
     <it.threads>2</it.threads>
     <it.concurrent>-XX:TieredStopAtLevel=1 -Djunit.jupiter.execution.parallel.enabled=true -Djunit.jupiter.execution.parallel.mode.default=concurrent -Djunit.jupiter.execution.parallel.config.strategy=fixed -Djunit.jupiter.execution.parallel.config.fixed.parallelism=${it.threads} -Djunit.jupiter.execution.parallel.config.fixed.max-pool-size=${it.threads}</it.concurrent>
     <!-- The daemons of a test are too short-lived to gain from the optimizing compiler. They share the cores, so a manager can be
@@ -112,11 +114,11 @@
     <profile>
       <!-- Each class uses its own number of seeds. -->
       <id>sim</id>
-      <properties><it.groups>simulation</it.groups><simulation.seeds/></properties>
+      <properties><it.groups>simulation</it.groups><simulation.seeds/><it.options>${it.simulation}</it.options></properties>
     </profile>
     <profile>
       <id>operator</id>
-      <properties><it.test>OperatorTest,EditOperatorTest</it.test><simulation.seeds/></properties>
+      <properties><it.test>OperatorTest,EditOperatorTest</it.test><simulation.seeds/><it.options>${it.simulation}</it.options></properties>
     </profile>
     <profile>
       <id>corpus</id>
@@ -151,7 +153,12 @@
     </profile>
     <profile>
       <id>e2e</id>
-      <properties><it.groups>e2e</it.groups><it.plain.skip>true</it.plain.skip><it.engines.skip>false</it.engines.skip></properties>
+      <properties>
+        <it.groups>e2e</it.groups>
+        <it.plain.skip>true</it.plain.skip>
+        <it.engines.skip>false</it.engines.skip>
+        <it.options>-XX:TieredStopAtLevel=1</it.options>
+      </properties>
     </profile>
     <profile>
       <id>like-29</id>

@@ -9,7 +9,9 @@ import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.Status;
+import io.stackctl.cluster.Table;
 import io.stackctl.cluster.Task;
+import io.stackctl.cluster.TaskId;
 import io.stackctl.cluster.TaskKey;
 import io.stackctl.cluster.reason.ListeningPorts;
 import io.stackctl.cluster.reason.TaskActivity;
@@ -317,30 +319,29 @@ public final class Leader {
     }
 
     /** Reports one component's task changes to the invariants. */
-    @SuppressWarnings("ReferenceEquality") // Untouched tables are the same object.
+    @SuppressWarnings("ReferenceEquality") // Untouched tables and tasks are the same object.
     private void compare(String who, ClusterState before, ClusterState after) {
         if (!traced || before.tasks() == after.tasks()) {
             return;
         }
-        after.tasks().byService().forEach((service, tasks) -> {
-            if (before.tasks().of(service) != tasks) {
-                tasks.forEach(task -> {
-                    var was = before.tasks().get(task.key());
-                    if (was.isEmpty() || was.get() != task) {
-                        changed(who, after, was, task);
-                    }
-                });
-            }
-        });
-        before.tasks().byService().forEach((_, tasks) -> removed(who, after, tasks));
-    }
-
-    private void removed(String who, ClusterState after, Iterable<Task> tasks) {
-        for (var task : tasks) {
-            if (after.tasks().get(task.key()).isEmpty()) {
-                for (var invariant : world.invariants) {
-                    invariant.removed(world, who, task);
-                }
+        var removed = new ArrayList<Task>();
+        before.tasks()
+                .byService()
+                .forEachChange(
+                        after.tasks().byService(),
+                        (old, tasks) -> old == tasks,
+                        (service, tasks) -> {
+                            Table<TaskId, Task> old = before.tasks().of(service);
+                            old.forEachChange(
+                                    tasks,
+                                    (was, task) -> was == task,
+                                    (id, task) -> changed(who, after, old.get(id), task),
+                                    id -> removed.add(old.get(id).orElseThrow()));
+                        },
+                        service -> before.tasks().of(service).forEach(task -> removed.add(task)));
+        for (var task : removed) {
+            for (var invariant : world.invariants) {
+                invariant.removed(world, who, task);
             }
         }
     }

@@ -11,7 +11,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks that addresses are released, however often a small network is reused. */
-@Tag("slow")
+@Tag("simulation")
+@Tag("seeded")
 class AddressReuseTest {
     private static final int ROUNDS = 200;
 

@@ -31,7 +31,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A rollout stops no serving task for a version that is known to fail, and does not succeed with one. */
-@Tag("slow")
+@Tag("simulation")
+@Tag("seeded")
 class AvailabilityBudgetTest {
     private static final Slot SECOND = new Slot.Replica(2);
 

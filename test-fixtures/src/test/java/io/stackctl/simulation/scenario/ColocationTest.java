@@ -23,7 +23,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Services that share a node, on three nodes. {@code PlacedTogether} and {@code DataStays} check every step as well. */
-@Tag("slow")
+@Tag("simulation")
+@Tag("seeded")
 class ColocationTest {
     private static final String PROXY = "proxy good:1 replicas=1 with=app with=db";
     private static final String APP = "app good:2 replicas=2 with=proxy";

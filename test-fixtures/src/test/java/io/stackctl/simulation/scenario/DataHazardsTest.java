@@ -34,7 +34,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Edits of a compose file that would harm data, and the similar edits that would not. */
-@Tag("slow")
+@Tag("simulation")
+@Tag("seeded")
 class DataHazardsTest {
     private static final String VOLUMES = """
             x-db: &db {image: good, volumes: ["data:/data"]}

@@ -31,7 +31,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A release that changes a failing dependency of a pre-deploy command updates that dependency first. */
-@Tag("slow")
+@Tag("simulation")
+@Tag("seeded")
 class DependencyRepairTest {
     private static final String OLD_WEB = "web good:10 depends_on=db";
     private static final String NEW_WEB = "web good:11 depends_on=db pre-deploy=good";

@@ -37,9 +37,9 @@ class EditOperatorTest {
     @Test
     @Timeout(value = 4, unit = TimeUnit.HOURS)
     void everyChangeIsASafeRollout() {
-        long count = Math.ceilDiv(SimulationTest.seeds(SEEDS).count(), SHARE);
+        long count = Math.ceilDiv(Seeds.selected(SEEDS).count(), SHARE);
         Coverage coverage = new ScriptRunner<EditCommand>(EditScript::of, EditScenario::run)
-                .assertAllPass(SimulationTest.seeds(SEEDS).limit(count));
+                .assertAllPass(Seeds.selected(SEEDS).limit(count));
 
         if (count >= 1_000) {
             assertThat(coverage.counted())

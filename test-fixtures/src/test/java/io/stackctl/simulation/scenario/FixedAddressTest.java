@@ -16,7 +16,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A fixed address goes to its service's task and to nothing else, in whatever order addresses are allocated. */
-@Tag("slow")
+@Tag("simulation")
+@Tag("seeded")
 class FixedAddressTest {
     private static final Ipv4Address FIRST = Ipv4Address.parse("172.30.5.2").orElseThrow();
     private static final Ipv4Address SECOND = FIRST.plus(1);

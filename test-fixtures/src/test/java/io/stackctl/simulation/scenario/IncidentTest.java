@@ -27,7 +27,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Getting out of a bad release, in simulated time. */
-@Tag("slow")
+@Tag("simulation")
+@Tag("seeded")
 class IncidentTest {
     private static final OperatorCommand ROLLBACK = new OperatorCommand.Rollback("a", 0);
 

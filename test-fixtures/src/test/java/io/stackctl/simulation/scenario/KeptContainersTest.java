@@ -36,7 +36,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which container a project's next task gets, on three nodes that keep no task history. */
-@Tag("slow")
+@Tag("simulation")
+@Tag("seeded")
 class KeptContainersTest {
     private static final String WEB = "web good:1 lifecycle start-first";
 

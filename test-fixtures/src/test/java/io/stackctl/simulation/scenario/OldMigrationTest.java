@@ -28,7 +28,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A rollback succeeds although the old migration refuses the newer schema. */
-@Tag("slow")
+@Tag("simulation")
+@Tag("seeded")
 class OldMigrationTest {
     enum Shape {
         PROJECT_SERVICE(" one-shot", " lifecycle"),

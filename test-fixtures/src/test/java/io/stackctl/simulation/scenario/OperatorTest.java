@@ -33,8 +33,8 @@ class OperatorTest {
     @Timeout(value = 4, unit = TimeUnit.HOURS)
     void everyOperationAtAnyMomentKeepsItsPromises() {
         Coverage coverage = new ScriptRunner<OperatorCommand>(OperatorScript::of, OperatorScenario::run)
-                .assertAllPass(SimulationTest.seeds(SEEDS));
-        if (SimulationTest.seeds(SEEDS).count() >= 1_000) {
+                .assertAllPass(Seeds.selected(SEEDS));
+        if (Seeds.selected(SEEDS).count() >= 1_000) {
             for (var command : OperatorCommand.class.getPermittedSubclasses()) {
                 assertThat(coverage.counted()).containsKey(command.getSimpleName());
             }
@@ -58,10 +58,10 @@ class OperatorTest {
     @Test
     @Timeout(value = 4, unit = TimeUnit.HOURS)
     void theOperatorCanRecoverFromEveryState() {
-        long seeds = Math.ceilDiv(SimulationTest.seeds(SEEDS).count(), 5);
+        long seeds = Math.ceilDiv(Seeds.selected(SEEDS).count(), 5);
         Coverage coverage = new ScriptRunner<OperatorCommand>(
                         OperatorTest::interruptedScript, OperatorScenario::runAndEscape)
-                .assertAllPass(SimulationTest.seeds(SEEDS).limit(seeds));
+                .assertAllPass(Seeds.selected(SEEDS).limit(seeds));
         if (seeds >= 100) {
             assertThat(coverage.counted()).containsKeys("recovery: rollback", "recovery: deploy");
         }
@@ -70,9 +70,9 @@ class OperatorTest {
     @Test
     @Timeout(value = 4, unit = TimeUnit.HOURS)
     void theFirstSuggestedCommandIsAcceptedAndKeepsTheData() {
-        long seeds = Math.ceilDiv(SimulationTest.seeds(SEEDS).count(), 20);
+        long seeds = Math.ceilDiv(Seeds.selected(SEEDS).count(), 20);
         Coverage coverage = new ScriptRunner<OperatorCommand>(OperatorScript::of, OperatorScenario::runAndObey)
-                .assertAllPass(SimulationTest.seeds(SEEDS).limit(seeds));
+                .assertAllPass(Seeds.selected(SEEDS).limit(seeds));
         if (seeds >= 200) {
             assertThat(coverage.counted())
                     .containsKeys("advice followed: node update", "advice followed: volume promote");
@@ -81,10 +81,10 @@ class OperatorTest {
 
     @Test
     @Timeout(value = 4, unit = TimeUnit.HOURS)
-    void theWayBackWorksAndTakesNothingDown() {
-        long seeds = Math.ceilDiv(SimulationTest.seeds(SEEDS).count(), 10);
+    void aRollbackWorksAndTakesNothingDown() {
+        long seeds = Math.ceilDiv(Seeds.selected(SEEDS).count(), 10);
         Coverage coverage = new ScriptRunner<OperatorCommand>(UndoScript::of, OperatorScenario::run)
-                .assertAllPass(SimulationTest.seeds(SEEDS).limit(seeds));
+                .assertAllPass(Seeds.selected(SEEDS).limit(seeds));
 
         if (seeds >= 50) {
             assertThat(coverage.counted())

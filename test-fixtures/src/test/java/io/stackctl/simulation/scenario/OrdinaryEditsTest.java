@@ -106,8 +106,7 @@ class OrdinaryEditsTest {
     }
 
     private static LongStream share(long usual) {
-        return SimulationTest.seeds(usual)
-                .limit(Math.ceilDiv(SimulationTest.seeds(usual).count(), SHARE));
+        return Seeds.selected(usual).limit(Math.ceilDiv(Seeds.selected(usual).count(), SHARE));
     }
 
     private static Coverage assertAllPass(LongStream seeds, LongFunction<EditCase> cases) {
@@ -118,7 +117,7 @@ class OrdinaryEditsTest {
             LongStream seeds, LongFunction<T> cases, BiFunction<Long, Coverage, Consumer<T>> guarantees) {
         var coverage = new Coverage();
         var failures = new ConcurrentSkipListMap<Long, String>();
-        seeds.parallel().forEach(seed -> {
+        Seeds.runAll(seeds, seed -> {
             T edit = cases.apply(seed);
             try {
                 guarantees.apply(seed, coverage).accept(edit);

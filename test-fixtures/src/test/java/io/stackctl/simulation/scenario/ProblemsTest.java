@@ -40,7 +40,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks which notifications a webhook gets while the simulated cluster fails and recovers. */
-@Tag("slow")
+@Tag("simulation")
+@Tag("seeded")
 class ProblemsTest {
     private final OperatorScenario scenario = OperatorScenario.ofNodes(2);
     private final World world = scenario.world;

@@ -28,7 +28,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks which notifications a webhook gets while a manager's host reboots. */
-@Tag("slow")
+@Tag("simulation")
+@Tag("seeded")
 class RebootAlertsTest {
     private static final String DATABASE = "db good:1 replicas=1 volume=data";
     private static final String STANDBY = " standby=interval=60s;failover=auto";

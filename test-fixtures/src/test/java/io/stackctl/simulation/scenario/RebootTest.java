@@ -30,7 +30,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Orderly reboots, absent daemons and power cuts on three managers, in simulated time. */
-@Tag("slow")
+@Tag("simulation")
+@Tag("seeded")
 class RebootTest {
     private static final String DATA = "a_data";
     private static final String DATABASE = "db good:1 replicas=1 volume=data standby=interval=60s;failover=auto";

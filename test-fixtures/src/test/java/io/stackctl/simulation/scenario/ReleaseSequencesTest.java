@@ -27,10 +27,10 @@ class ReleaseSequencesTest {
 
     @Test
     void causesAdviceAndProgressAreThoseOfTheRelease(@TempDir Path directory) throws IOException {
-        long count = Math.ceilDiv(SimulationTest.seeds(SEEDS).count(), SHARE);
+        long count = Math.ceilDiv(Seeds.selected(SEEDS).count(), SHARE);
         var coverage = new Coverage();
         var seedsByFinding = new TreeMap<String, List<Long>>();
-        for (long seed : SimulationTest.seeds(SEEDS).limit(count).toArray()) {
+        for (long seed : Seeds.selected(SEEDS).limit(count).toArray()) {
             try (var sequence = new ReleaseSequence(seed, coverage, directory)) {
                 sequence.run().all().forEach((finding, evidence) -> {
                     System.out.println("seed " + seed + ": " + finding + ": " + evidence);

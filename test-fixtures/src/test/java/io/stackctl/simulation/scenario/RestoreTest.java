@@ -48,7 +48,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What restores put where, on three nodes. The ledger checks that each replica finds its own data afterward. */
-@Tag("slow")
+@Tag("simulation")
+@Tag("seeded")
 class RestoreTest {
     private static final String DATABASE = "db good:1 replicas=1 volume=data volume=logs";
 

@@ -25,7 +25,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The first line that a refusal offers to paste avoids the harm, so the deploy then passes without consent. */
-@Tag("slow")
+@Tag("simulation")
+@Tag("seeded")
 class SafeRemediesTest {
     /** Two spaces set off what can be pasted. The line that accepts a hazard counts too, and comes last. */
     private static final Pattern PASTEABLE = Pattern.compile("(?::  (?:- )?|label: )(.+)");

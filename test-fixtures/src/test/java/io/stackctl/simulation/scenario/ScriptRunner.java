@@ -26,9 +26,9 @@ record ScriptRunner<C>(Function<Long, List<C>> scripts, Interpreter<C> interpret
     Coverage assertAllPass(LongStream seeds) {
         var coverage = new Coverage();
         var failures = new ConcurrentSkipListMap<Long, String>();
-        seeds.parallel()
-                .forEach(seed ->
-                        failure(seed, scripts.apply(seed), coverage).ifPresent(e -> failures.put(seed, kind(e))));
+        Seeds.runAll(
+                seeds,
+                seed -> failure(seed, scripts.apply(seed), coverage).ifPresent(e -> failures.put(seed, kind(e))));
 
         System.out.println("operations and outcomes: " + coverage.counted());
         report(failures);

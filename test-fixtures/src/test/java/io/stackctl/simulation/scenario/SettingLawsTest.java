@@ -39,7 +39,8 @@ import tools.jackson.databind.node.ObjectNode;
  * <p>A round has one seed for each setting. With {@code -Dsettings.rounds=4}, each setting gets every kind of deploy.
  * {@code -Dsettings.seed=N} replays one seed.
  */
-@Tag("slow")
+@Tag("simulation")
+@Tag("seeded")
 class SettingLawsTest {
     private static final String STACK = "demo";
     private static final int OTHER_SETTINGS = 3;

@@ -25,7 +25,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Services that share a volume get one copy of it wherever their constraints allow, on three nodes. */
-@Tag("slow")
+@Tag("simulation")
+@Tag("seeded")
 class SharedVolumePlacementTest {
     private static final String WRITER = "app good:1 replicas=3 volume=data";
     private static final String READER = "web good:2 replicas=1 volume=data read-only";

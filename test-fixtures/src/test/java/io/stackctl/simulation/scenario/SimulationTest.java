@@ -22,13 +22,14 @@ import org.junit.jupiter.api.Timeout;
 @Tag("seeded")
 @Timeout(value = 4, unit = TimeUnit.HOURS)
 class SimulationTest {
+    private static final int SEEDS = 20_000;
     private static final int SHOWN = 10;
 
     @Test
     void whateverHappensEveryPromiseHolds() {
         var coverage = new Coverage();
         var failures = new ConcurrentSkipListMap<Long, Throwable>();
-        seeds(20_000).parallel().forEach(seed -> {
+        Seeds.runAll(Seeds.selected(SEEDS), seed -> {
             try {
                 Scenario.run(seed, coverage, Optional.empty());
                 if (seed % 2 == 0) {
@@ -43,7 +44,7 @@ class SimulationTest {
         assertThat(failures.keySet())
                 .as("failing seeds, each replays with -Dsimulation.seed=N")
                 .isEmpty();
-        long seedCount = seeds(20_000).count();
+        long seedCount = Seeds.selected(SEEDS).count();
         if (seedCount >= 1_000) {
             // The rarest fault occurs about six times in 1,000 seeds.
             long expected = Math.min(20, seedCount / 500);
@@ -63,14 +64,6 @@ class SimulationTest {
                     .as("history of the updates of seed %s", seed)
                     .isEqualTo(Scenario.updates(seed, new Coverage(), Optional.empty()).history);
         });
-    }
-
-    /** {@code usual} is the number of seeds if no system property overrides it. */
-    static LongStream seeds(long usual) {
-        var one = Optional.ofNullable(Long.getLong("simulation.seed"));
-        long first = Long.getLong("simulation.first", 0);
-        return one.map(LongStream::of)
-                .orElseGet(() -> LongStream.range(first, first + Long.getLong("simulation.seeds", usual)));
     }
 
     private static void report(ConcurrentSkipListMap<Long, Throwable> failures) {

@@ -50,7 +50,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Standbys on three nodes, in simulated time. {@link StandbyCopies} and {@code DataStays} check every step as well. */
-@Tag("slow")
+@Tag("simulation")
+@Tag("seeded")
 class StandbyFailoverTest {
     private static final String DATA = "a_data";
     private static final String PLAIN = "db good:1 replicas=1 volume=data";

@@ -46,9 +46,9 @@ class StorageOperatorTest {
     @Timeout(value = 4, unit = TimeUnit.HOURS)
     void replicasFindWhatTheyWrote() {
         Coverage coverage = new ScriptRunner<String>(StorageScript::of, StorageOperatorTest::run)
-                .assertAllPass(SimulationTest.seeds(SEEDS));
+                .assertAllPass(Seeds.selected(SEEDS));
 
-        if (SimulationTest.seeds(SEEDS).count() >= SEEDS) {
+        if (Seeds.selected(SEEDS).count() >= SEEDS) {
             assertThat(coverage.counted())
                     .containsKeys("write seen", "write left behind", "rollback checked", "detach checked")
                     .containsKeys("drain checked", "unwritten move checked", "given-up move checked");

@@ -29,7 +29,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Compares the spread after an update and its rollback with that of a first deploy, under generated settings. */
-@Tag("slow")
+@Tag("simulation")
+@Tag("seeded")
 class UpdateSpreadTest {
     private static final int NODES = 4;
     private static final int ROOM = 1000;

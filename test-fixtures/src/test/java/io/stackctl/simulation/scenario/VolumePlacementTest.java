@@ -38,7 +38,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Where tasks with node-local volumes run, on three nodes. {@link DataStays} checks every placement as well. */
-@Tag("slow")
+@Tag("simulation")
+@Tag("seeded")
 class VolumePlacementTest {
     private final ReleaseSteps steps = new ReleaseSteps(OperatorScenario.ofNodes(3));
 
