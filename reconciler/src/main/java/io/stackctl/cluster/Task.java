@@ -22,7 +22,7 @@ import java.util.Optional;
  *     have applied it; {@link Revision#ZERO} if no other node is affected
  * @param moving whether a rebalance has marked it for replacement by a task on a node with fewer tasks
  * @param waitReason why the managers do not schedule or start the task
- * @param predecessorPorts the TCP ports that the previous task of its slot served when this one was told to start
+ * @param predecessorPorts the TCP ports that an earlier task of its service had served when this one was told to start
  * @param origin the earlier task of its slot that created the container which this task starts again
  */
 public record Task(

@@ -6,10 +6,13 @@ import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Serving;
+import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.Task;
 import io.stackctl.rollout.PortReadiness;
 import io.stackctl.rollout.TraefikDrain;
 import io.stackctl.schedule.SlotTasks;
+import io.stackctl.spec.Defaults;
+import io.stackctl.spec.ServiceSpec;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -140,8 +143,21 @@ final class Router implements Stage {
         }
     }
 
+    /** By default, no time is spent on a task that has no connections, or whose clients are being removed with it. */
     private static Duration drainTime(TickDraft draft, Service service, SlotTasks slotTasks, Task task) {
-        return TraefikDrain.of(draft.spec(service), draft.spec(task), Replacement.hasServingTask(draft, slotTasks));
+        ServiceSpec spec = draft.spec(service);
+        if (spec.timings().drain().equals(Defaults.DRAIN)
+                && (task.status().ports().none() || isInRemovedStack(draft, service))) {
+            return Duration.ZERO;
+        }
+        return TraefikDrain.of(spec, draft.spec(task), Replacement.hasServingTask(draft, slotTasks));
+    }
+
+    private static boolean isInRemovedStack(TickDraft draft, Service service) {
+        return service.stack()
+                .flatMap(draft.state().stacks()::get)
+                .filter(Stack::removing)
+                .isPresent();
     }
 
     private static boolean unreachable(TickDraft draft, Task task) {

@@ -5,7 +5,7 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.reason.WaitReason;
 import io.stackctl.reconcile.DependencyGraph.Dependency;
-import io.stackctl.rollout.PortReadiness;
+import io.stackctl.rollout.ServedPorts;
 import io.stackctl.schedule.SlotTasks;
 
 /**
@@ -29,6 +29,7 @@ final class Starter implements Stage {
                     Handover.run(draft, service, replacements, slotTasks);
                 }
             }
+            var served = new ServedPorts(draft.slotIndex(service).tasksBySlot());
             for (var slotTasks : draft.slotIndex(service).tasksBySlot()) {
                 for (var task : slotTasks.tasks()) {
                     if (LostSlots.recordWait(draft, service, task)
@@ -41,7 +42,7 @@ final class Starter implements Stage {
                             // wait can succeed, depends on other services.
                             draft.keepAwake(service);
                         }
-                        start(draft, order, writers, gate, service, slotTasks, task);
+                        start(draft, order, writers, gate, served, service, slotTasks, task);
                     }
                 }
             }
@@ -63,6 +64,7 @@ final class Starter implements Stage {
             StartOrder order,
             Writers writers,
             ReachabilityGate gate,
+            ServedPorts served,
             Service service,
             SlotTasks slotTasks,
             Task task) {
@@ -93,7 +95,7 @@ final class Starter implements Stage {
         } else if (gate.mayStart(service, task)) {
             var job = draft.spec(task).mode().job();
             draft.put(clearWaiting(draft, task)
-                    .withPredecessorPorts(PortReadiness.predecessorPorts(slotTasks, task))
+                    .withPredecessorPorts(served.before(slotTasks, task))
                     .withDesiredState(job ? Desired.COMPLETE : Desired.RUNNING));
         }
     }

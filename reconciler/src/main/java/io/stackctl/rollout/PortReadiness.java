@@ -12,8 +12,6 @@ import io.stackctl.cluster.reason.TaskError;
 import io.stackctl.release.Release;
 import io.stackctl.schedule.SlotTasks;
 import java.time.Instant;
-import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -81,22 +79,6 @@ public final class PortReadiness {
     public static Optional<Instant> presumedReadyAt(
             ClusterState state, Service service, SlotTasks slotTasks, Task task) {
         return PortWaits.end(state, service, slotTasks, task);
-    }
-
-    /**
-     * The ports that the newest earlier task of the slot served. A task that failed without passing a health check may
-     * have opened only some of its ports, so it is skipped.
-     */
-    public static List<Integer> predecessorPorts(SlotTasks slot, Task task) {
-
-        return slot.tasks().stream()
-                .filter(other -> other.creationOrder().compareTo(task.creationOrder()) < 0)
-                .filter(other -> other.status().runningSince().isPresent())
-                .filter(other ->
-                        other.phase() != Phase.FAILED || other.status().health().passed())
-                .max(Comparator.comparing(Task::occupiesSlot).thenComparing(Task::creationOrder))
-                .map(other -> other.status().ports().open())
-                .orElse(List.of());
     }
 
     public static boolean isRestoring(ClusterState state, Service service) {

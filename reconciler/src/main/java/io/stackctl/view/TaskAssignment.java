@@ -14,7 +14,7 @@ import java.util.Optional;
  * A task that a node must run or stop.
  *
  * @param files the spec's secrets and configs, identified by the ID of the stored version
- * @param predecessorPorts the TCP ports that the previous task of its slot served; empty if they are unknown
+ * @param predecessorPorts the TCP ports that an earlier task of its service served; empty if they are unknown
  * @param origin the earlier task of its slot that created the container which this task starts again
  */
 public record TaskAssignment(

@@ -151,7 +151,7 @@ class RegistryOutageTest {
         fails(push);
 
         buildGives(SECOND);
-shop.cluster.engine().addImage("app:1@" + SECOND);
+        shop.cluster.engine().addImage("app:1@" + SECOND);
         assertThat(run(0, "deploy --push --timeout 60s -c @shop.yml").err()).contains(KEPT);
         assertThat(image("web")).isEqualTo("app:1@" + SECOND);
     }

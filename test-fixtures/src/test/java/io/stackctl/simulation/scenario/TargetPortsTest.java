@@ -116,6 +116,35 @@ class TargetPortsTest {
     }
 
     @Test
+    void aNewReplicaLearnsThePortsThatTheOthersServe() {
+        healthTest = Optional.of(PASSING_TEST);
+        apply(OLD);
+
+        replicas = 3;
+        apply(OLD);
+
+        assertThat(serving())
+                .map(key -> world.state.tasks().get(key).orElseThrow().predecessorPorts())
+                .containsExactlyInAnyOrder(List.of(), List.of(), List.of(80));
+    }
+
+    @Test
+    void theServedPortsOutliveAHistoryThatIsFullOfFailures() {
+        order = Rollout.Order.STOP_FIRST;
+        replicas = 1;
+        healthTest = Optional.of(PASSING_TEST);
+        apply(OLD);
+        assertThat(apply("broken:1")).isInstanceOf(Progress.Paused.class);
+        assertThat(world.tasks()).noneMatch(task -> task.status().runningSince().isPresent());
+
+        apply(OLD);
+
+        assertThat(serving())
+                .map(key -> world.state.tasks().get(key).orElseThrow().predecessorPorts())
+                .containsExactly(List.of(80));
+    }
+
+    @Test
     void theOldTasksOfAPausedUpdateKeepTheirTarget() {
         apply(OLD, tcp(8080, 80));
         assertThat(apply("exits-at-once:1", tcp(8080, 90))).isInstanceOf(Progress.Paused.class);

@@ -4,14 +4,15 @@ import io.stackctl.node.docker.ContainerState;
 import io.stackctl.node.docker.HealthProbe;
 import io.stackctl.node.limits.AgentLimits;
 import io.stackctl.spec.Healthcheck;
+import io.stackctl.spec.StoredReference;
 import io.stackctl.spec.project.SharedNamespaces;
 import io.stackctl.view.TaskAssignment;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /*
  * The engine runs the first check only after a whole interval. Checking from the start instead would be wrong:
@@ -92,7 +93,7 @@ final class EarlyHealthChecks {
         if (waited.compareTo(task.spec().timings().progressDeadline()) >= 0) {
             return Optional.empty();
         }
-        if (!listens(task, container)) {
+        if (!listens(task, container, probe)) {
             Duration delay = Collections.max(List.of(MIN_PORT_POLL_INTERVAL, waited.dividedBy(POLL_DIVISOR)));
             return Optional.of(Collections.min(List.of(delay, AgentLimits.FAILED_CHECK_POLL_INTERVAL)));
         }
@@ -103,9 +104,7 @@ final class EarlyHealthChecks {
     }
 
     private boolean applies(TaskAssignment task, ContainerState container, HealthProbe probe) {
-        boolean hasPorts = !task.predecessorPorts().isEmpty()
-                || !ListeningPortCheck.steadyTargets(task).isEmpty();
-        return hasPorts
+        return !expectedPorts(task, probe).isEmpty()
                 && probe.interval().compareTo(AgentLimits.EARLY_CHECK_INTERVAL) > 0
                 && !setsStartInterval(task, probe)
                 && ownsListeners(task, container)
@@ -130,15 +129,26 @@ final class EarlyHealthChecks {
                 && !ListeningPortCheck.isSandboxed(task, container.runtime());
     }
 
-    private boolean listens(TaskAssignment task, ContainerState container) {
+    private boolean listens(TaskAssignment task, ContainerState container, HealthProbe probe) {
         Set<Integer> open = context.processes()
                 .openPorts(container)
                 .map(ports -> ClientPorts.of(task, ports).reachable())
                 .orElse(Set.of());
-        return areOpen(task.predecessorPorts(), open) || areOpen(ListeningPortCheck.steadyTargets(task), open);
+        return expectedPorts(task, probe).stream().anyMatch(open::containsAll);
     }
 
-    private static boolean areOpen(Collection<Integer> expected, Set<Integer> open) {
-        return !expected.isEmpty() && open.containsAll(expected);
+    /**
+     * The sets of ports of which any one, once it is completely open, shows that the program has started. Exposed ports count only for
+     * an uploaded image, because a third party's image may open them for its initialization.
+     */
+    private static List<List<Integer>> expectedPorts(TaskAssignment task, HealthProbe probe) {
+        boolean isUploaded =
+                StoredReference.parse(task.spec().container().image()).isPresent();
+        return Stream.of(
+                        task.predecessorPorts(),
+                        ListeningPortCheck.steadyTargets(task),
+                        isUploaded ? probe.exposedPorts() : List.<Integer>of())
+                .filter(ports -> !ports.isEmpty())
+                .toList();
     }
 }

@@ -21,6 +21,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -28,6 +30,7 @@ import tools.jackson.databind.JsonNode;
 /** Parses the engine's container inspect response. */
 public final class ContainerReader {
     private static final int DEFAULT_RETRIES = 3;
+    private static final Pattern TCP_PORT = Pattern.compile("(\\d{1,5})(?:/tcp)?");
     private static final List<String> DEFAULT_SHELL = List.of("/bin/sh", "-c");
 
     private ContainerReader() {}
@@ -105,7 +108,16 @@ public final class ContainerReader {
                 command,
                 probeTime(check.path("Interval")),
                 probeTime(check.path("Timeout")),
-                check.path("StartInterval").asLong(0) > 0));
+                check.path("StartInterval").asLong(0) > 0,
+                exposedTcpPorts(config)));
+    }
+
+    private static List<Integer> exposedTcpPorts(JsonNode config) {
+        return config.path("ExposedPorts").propertyNames().stream()
+                .map(TCP_PORT::matcher)
+                .filter(Matcher::matches)
+                .map(port -> Integer.valueOf(port.group(1)))
+                .toList();
     }
 
     private static Duration probeTime(JsonNode nanos) {

@@ -21,6 +21,8 @@ import io.stackctl.node.limits.AgentLimits;
 import io.stackctl.spec.Command;
 import io.stackctl.spec.Healthcheck;
 import io.stackctl.spec.PortSpec;
+import io.stackctl.spec.StoredReference;
+import io.stackctl.spec.project.ExposedPorts;
 import io.stackctl.view.TaskAssignment;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -117,6 +119,25 @@ class EarlyHealthChecksTest {
         listenOn(80);
         assertThat(checks.step(task, container)).isNotEqualTo(NO_FURTHER_STEP);
         listenOn(80, 443);
+        assertThat(runCheck(task, container)).isEqualTo(new EarlyHealthChecks.Passed());
+    }
+
+    @Test
+    void anUploadedImageIsCheckedOnceEveryExposedPortIsReachable() throws InterruptedException {
+        answerChecks();
+        ContainerState container = start(task("t1").checked().label(ExposedPorts.LABEL, "8080,9090"));
+        TaskAssignment task = task("t1")
+                .checked()
+                .image(StoredReference.PREFIX + "web:1@sha256:" + "a".repeat(64))
+                .build();
+
+        listenOn(8080);
+        assertThat(checks.step(task, container)).isNotEqualTo(NO_FURTHER_STEP);
+        assertThat(executed).isEmpty();
+
+        listenOn(8080, 9090);
+        assertThat(checks.step(task("t1").checked().build(), container)).isEqualTo(NO_FURTHER_STEP);
+        assertThat(executed).isEmpty();
         assertThat(runCheck(task, container)).isEqualTo(new EarlyHealthChecks.Passed());
     }
 
@@ -253,13 +274,19 @@ class EarlyHealthChecksTest {
         Duration usual = HealthProbe.DEFAULT_TIME;
 
         assertThat(probe("{'Healthcheck': {'Test': ['CMD-SHELL', 'a b']}, 'Shell': null}"))
-                .contains(new HealthProbe(List.of("/bin/sh", "-c", "a b"), usual, usual, false));
+                .contains(new HealthProbe(List.of("/bin/sh", "-c", "a b"), usual, usual, false, List.of()));
         assertThat(probe("{'Healthcheck': {'Test': ['CMD-SHELL', 'a'], 'StartInterval': 5}, 'Shell': ['bash', '-ec']}"))
-                .contains(new HealthProbe(List.of("bash", "-ec", "a"), usual, usual, true));
+                .contains(new HealthProbe(List.of("bash", "-ec", "a"), usual, usual, true, List.of()));
         assertThat(probe("{'Healthcheck': {'Test': ['CMD', 'a', 'b'], 'Interval': 7, 'Timeout': 9}}"))
-                .contains(new HealthProbe(List.of("a", "b"), Duration.ofNanos(7), Duration.ofNanos(9), false));
+                .contains(
+                        new HealthProbe(List.of("a", "b"), Duration.ofNanos(7), Duration.ofNanos(9), false, List.of()));
         assertThat(probe("{'Healthcheck': {'Test': ['NONE']}}")).isEmpty();
         assertThat(probe("{}")).isEmpty();
+        assertThat(probe(
+                                "{'Healthcheck': {'Test': ['CMD', 'a']}, 'ExposedPorts': {'80/tcp': {}, '53/udp': {}, '90': {}}}")
+                        .orElseThrow()
+                        .exposedPorts())
+                .containsExactly(80, 90);
     }
 
     private static Optional<HealthProbe> probe(String config) {
