@@ -28,7 +28,10 @@ record CommandIndexEntry(int nameArgumentCount, Optional<String> type, List<Part
         /** Whether it takes more than one value. */
         boolean isList() {
             return switch (kind) {
-                case CommandIndexWriter.FLAG, CommandIndexWriter.TEXT, CommandIndexWriter.ARGUMENT -> false;
+                case CommandIndexWriter.FLAG,
+                        CommandIndexWriter.TEXT,
+                        CommandIndexWriter.ARGUMENT,
+                        CommandIndexWriter.OPTIONAL_ARGUMENT -> false;
                 default -> true;
             };
         }

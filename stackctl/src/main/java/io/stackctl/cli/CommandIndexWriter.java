@@ -36,6 +36,7 @@ public final class CommandIndexWriter {
     static final String TEXT = "text";
     static final String LIST = "list";
     static final String ARGUMENT = "argument";
+    static final String OPTIONAL_ARGUMENT = "optional-argument";
     static final String ARGUMENTS = "arguments";
     static final String REQUIRED_ARGUMENTS = "some-arguments";
 
@@ -114,7 +115,6 @@ public final class CommandIndexWriter {
                 .anyMatch(part -> part.defaultValue() != null || (part.isOption() && part.required()));
         if (object instanceof SpecCustomizer
                 || hasDefaultOrRequired
-                || command.parser().stopAtPositional()
                 || !fields(object.getClass()).stream().allMatch(CommandIndexWriter::isSupported)) {
             return Optional.empty();
         }
@@ -128,17 +128,15 @@ public final class CommandIndexWriter {
         }
         for (var argument : command.positionalParameters()) {
             boolean list = argument.type() == List.class;
-            // A ProjectCommand without its argument must fall back to picocli, because FastParser does not look up the
-            // project that supplies the default.
+            // FastParser knows when a project may supply the argument.
             int minArity =
                     object instanceof ProjectCommand ? 1 : argument.arity().min();
-            boolean single = argument.type() == String.class
-                    && minArity == 1
-                    && argument.arity().max() == 1;
+            boolean single = argument.type() == String.class && argument.arity().max() == 1;
             if (!single && !list) {
                 return Optional.empty();
             }
-            var kind = single ? ARGUMENT : minArity == 0 ? ARGUMENTS : REQUIRED_ARGUMENTS;
+            var kind =
+                    minArity == 0 ? (single ? OPTIONAL_ARGUMENT : ARGUMENTS) : (single ? ARGUMENT : REQUIRED_ARGUMENTS);
             parts.add(kind + "\t-\t" + memberPath(context, object, argument));
         }
         return Optional.of(parts);

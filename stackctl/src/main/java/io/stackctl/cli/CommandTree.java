@@ -6,6 +6,7 @@ import io.stackctl.cli.framework.CommandTreeNode;
 import io.stackctl.cli.framework.HelpOption;
 import io.stackctl.cli.framework.ProjectCommand;
 import io.stackctl.cli.framework.SpecCustomizer;
+import io.stackctl.cli.framework.TakesContainerCommand;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -66,6 +67,9 @@ public final class CommandTree {
     private static void customize(CommandLine line) {
         if (line.getCommand() instanceof SpecCustomizer command) {
             command.customize(line.getCommandSpec());
+        }
+        if (line.getCommand() instanceof TakesContainerCommand) {
+            line.getCommandSpec().parser().stopAtPositional(true);
         }
         line.getSubcommands().values().stream().distinct().forEach(CommandTree::customize);
     }

@@ -3,6 +3,9 @@ package io.stackctl.cli;
 import io.stackctl.cli.CommandIndexEntry.Part;
 import io.stackctl.cli.framework.AliasAware;
 import io.stackctl.cli.framework.CommandContext;
+import io.stackctl.cli.framework.CommandException;
+import io.stackctl.cli.framework.ProjectCommand;
+import io.stackctl.cli.framework.TakesContainerCommand;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.nio.file.Path;
@@ -32,7 +35,8 @@ final class FastParser {
     }
 
     /** Returns the command with its options and arguments set; empty if picocli must parse the line. */
-    static Optional<Callable<?>> command(CommandContext context, Path indexFile, String... arguments) {
+    static Optional<Callable<?>> command(CommandContext context, Path indexFile, String... arguments)
+            throws CommandException {
         int start = 0;
         while (start + 1 < arguments.length && CommandTree.OPTIONS_WITH_VALUE.contains(arguments[start])) {
             start += 2;
@@ -52,8 +56,11 @@ final class FastParser {
         if (command.orElse(null) instanceof AliasAware aware) {
             aware.invokedAs(line[entry.get().nameArgumentCount() - 1]);
         }
-        return command.filter(
-                instance -> new FastParser(instance, context, entry.get().parts()).parse(rest));
+        boolean isTopLevel = entry.get().nameArgumentCount() == 1;
+        return command.isPresent()
+                        && new FastParser(command.get(), context, entry.get().parts()).parse(rest, isTopLevel)
+                ? command
+                : Optional.empty();
     }
 
     private static Callable<?> instantiate(String type, CommandContext context) {
@@ -66,13 +73,16 @@ final class FastParser {
         }
     }
 
-    /** Assigns all values, or changes nothing and returns false. */
-    private boolean parse(List<String> line) {
+    /** Assigns all values, or returns false. It then has changed nothing, unless the options were needed to look for a project. */
+    private boolean parse(List<String> line, boolean isTopLevel) throws CommandException {
         List<Binding> bindings = new ArrayList<>();
         List<String> arguments = new ArrayList<>();
         for (int index = 0; index < line.size(); index++) {
             var argument = line.get(index);
-            if (!argument.startsWith("-")) {
+            if (argument.equals("--")) {
+                return false;
+            }
+            if (!argument.startsWith("-") || (command instanceof TakesContainerCommand && !arguments.isEmpty())) {
                 arguments.add(argument);
                 continue;
             }
@@ -95,6 +105,10 @@ final class FastParser {
             } else {
                 return false;
             }
+        }
+        if (arguments.isEmpty() && isTopLevel && command instanceof ProjectCommand inProject) {
+            bindings.forEach(this::assign);
+            return inProject.defaultToProjectStack();
         }
         if (!bindPositionals(arguments, bindings)) {
             return false;
@@ -124,12 +138,13 @@ final class FastParser {
         int consumed = 0;
         for (var part : parts) {
             switch (part.kind()) {
-                case CommandIndexWriter.ARGUMENT -> {
-                    if (consumed == arguments.size()) {
+                case CommandIndexWriter.ARGUMENT, CommandIndexWriter.OPTIONAL_ARGUMENT -> {
+                    if (consumed < arguments.size()) {
+                        bindings.add(new Binding(part, arguments.get(consumed)));
+                        consumed++;
+                    } else if (part.kind().equals(CommandIndexWriter.ARGUMENT)) {
                         return false;
                     }
-                    bindings.add(new Binding(part, arguments.get(consumed)));
-                    consumed++;
                 }
                 case CommandIndexWriter.ARGUMENTS, CommandIndexWriter.REQUIRED_ARGUMENTS -> {
                     if (consumed == arguments.size() && part.kind().equals(CommandIndexWriter.REQUIRED_ARGUMENTS)) {

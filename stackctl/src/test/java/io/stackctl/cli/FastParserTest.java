@@ -3,11 +3,16 @@ package io.stackctl.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cli.framework.CommandContext;
+import io.stackctl.cli.framework.CommandException;
+import io.stackctl.cli.framework.GlobalOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,13 +36,21 @@ class FastParserTest {
     private record Read(Object command, Object globals) {}
 
     private boolean isPlain(String... line) {
-        return FastParser.command(CommandContext.ofProcess(), forms, line).isPresent();
+        return read(CommandContext.ofProcess(), forms, line).isPresent();
+    }
+
+    private static Optional<Callable<?>> read(CommandContext context, Path index, String... line) {
+        try {
+            return FastParser.command(context, index, line);
+        } catch (CommandException failure) {
+            throw new AssertionError(failure);
+        }
     }
 
     private void sameAsParser(List<String> line) {
         var words = line.toArray(String[]::new);
         var quick = CommandContext.ofProcess();
-        var command = FastParser.command(quick, forms, words);
+        var command = read(quick, forms, words);
         assertThat(command).as(String.join(" ", line)).isPresent();
 
         var parsed = CommandContext.ofProcess();
@@ -71,7 +84,8 @@ class FastParserTest {
                         case CommandIndexWriter.FLAG -> options.add(List.of(name));
                         case CommandIndexWriter.TEXT -> options.add(List.of(name, "a value=1"));
                         case CommandIndexWriter.LIST -> options.add(List.of(name, "one,two", name, "-three"));
-                        case CommandIndexWriter.ARGUMENT -> arguments.add("given");
+                        case CommandIndexWriter.ARGUMENT, CommandIndexWriter.OPTIONAL_ARGUMENT ->
+                            arguments.add("given");
                         case CommandIndexWriter.TYPE -> {
                             // This entry describes the command itself.
                         }
@@ -115,6 +129,37 @@ class FastParserTest {
     }
 
     @Test
+    void theWordsAfterATaskBelongToItsCommand() {
+        sameAsParser(List.of("exec", "-T", "demo_web", "ls", "-l", "--user", "root", "--host=a", "-"));
+        sameAsParser(List.of("run", "demo_web", "ls", "--help"));
+        sameAsParser(List.of("run", "demo_web"));
+    }
+
+    @Test
+    void anOptionalArgumentMayBeMissing() {
+        sameAsParser(List.of("status"));
+        assertThat(isPlain("status", "one", "two")).isFalse();
+    }
+
+    @Test
+    void aProjectSuppliesTheStackOfATopLevelCommand() throws IOException {
+        Path file = Files.writeString(directory.resolve("compose.yaml"), "{name: shop, services: {web: {image: a}}}");
+        var process = CommandContext.ofProcess();
+        var context = new CommandContext(
+                process.terminal(),
+                Map.of("COMPOSE_FILE", file.toString()),
+                process.clock(),
+                process.connector(),
+                new GlobalOptions());
+
+        assertThat(read(context, forms, "ps", "--no-trunc").orElseThrow())
+                .usingRecursiveComparison()
+                .ignoringFieldsMatchingRegexes(".*context.*", "fromProject")
+                .isEqualTo(read(context, forms, "ps", "--no-trunc", "shop").orElseThrow());
+        assertThat(read(context, forms, "stack", "ps")).isEmpty();
+    }
+
+    @Test
     void globalOptionsMayPrecedeTheCommand() {
         sameAsParser(List.of("--context", "ls", "ps", "demo"));
         sameAsParser(List.of("-H", "unix:///a", "node", "ls", "-H", "unix:///b"));
@@ -137,21 +182,23 @@ class FastParserTest {
         assertThat(isPlain("deploy", "-c", "file", "demo", "-", "other")).isFalse();
         assertThat(isPlain("cp", "demo_web:/dump", "-", "--context", "prod")).isFalse();
         assertThat(isPlain("node")).isFalse();
-        assertThat(isPlain("exec", "demo_web", "ls")).isFalse();
+        assertThat(isPlain("exec", "demo_web")).isFalse();
+        assertThat(isPlain("exec", "-it", "demo_web", "sh")).isFalse();
+        assertThat(isPlain("exec", "demo_web", "--", "ls")).isFalse();
         assertThat(isPlain("service", "create", "image:1")).isFalse();
     }
 
     @Test
     void aLineThatIsNotPlainChangesNothing() {
         var context = CommandContext.ofProcess();
-        assertThat(FastParser.command(context, forms, "ps", "--host", "unix:///a", "--no-such"))
+        assertThat(read(context, forms, "ps", "--host", "unix:///a", "--no-such"))
                 .isEmpty();
         assertThat(context.globals().host).isEmpty();
     }
 
     @Test
     void withoutFormsTheParserReadsEverything() {
-        assertThat(FastParser.command(CommandContext.ofProcess(), directory.resolve("none"), "ls"))
+        assertThat(read(CommandContext.ofProcess(), directory.resolve("none"), "ls"))
                 .isEmpty();
     }
 }

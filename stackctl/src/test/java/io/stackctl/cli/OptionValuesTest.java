@@ -3,6 +3,7 @@ package io.stackctl.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cli.framework.CommandContext;
+import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.framework.HelpText;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -38,7 +39,7 @@ class OptionValuesTest {
     private Path directory;
 
     @Test
-    void everyValueThatHelpListsIsAccepted() throws IOException {
+    void everyValueThatHelpListsIsAccepted() throws IOException, CommandException {
         var check = new ArgumentCheck(directory);
         Path index = directory.resolve("index");
         CommandIndexWriter.main(new String[] {index.toString()});

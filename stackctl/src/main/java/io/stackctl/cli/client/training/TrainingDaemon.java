@@ -3,6 +3,7 @@ package io.stackctl.cli.client.training;
 import static io.stackctl.cli.client.training.SampleMessages.NAME;
 import static io.stackctl.cli.client.training.SampleMessages.filled;
 
+import com.google.protobuf.ByteString;
 import io.grpc.Server;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;
@@ -14,14 +15,21 @@ import io.netty.channel.socket.nio.NioServerDomainSocketChannel;
 import io.stackctl.cli.client.connection.UnixConnection;
 import io.stackctl.wire.ReaderFormat;
 import io.stackctl.wire.proto.CommandStartMessage;
+import io.stackctl.wire.proto.CommandsGrpc;
 import io.stackctl.wire.proto.ControlGrpc;
 import io.stackctl.wire.proto.DaemonGrpc;
 import io.stackctl.wire.proto.DaemonStatusReply;
 import io.stackctl.wire.proto.DaemonStatusRequest;
 import io.stackctl.wire.proto.DeployReply;
 import io.stackctl.wire.proto.DeployRequest;
+import io.stackctl.wire.proto.DescribeStackRequest;
+import io.stackctl.wire.proto.DesiredMessage;
+import io.stackctl.wire.proto.ExecInput;
+import io.stackctl.wire.proto.ExecOutput;
 import io.stackctl.wire.proto.ListNodesReply;
 import io.stackctl.wire.proto.ListNodesRequest;
+import io.stackctl.wire.proto.ListProblemsReply;
+import io.stackctl.wire.proto.ListProblemsRequest;
 import io.stackctl.wire.proto.ListServicesReply;
 import io.stackctl.wire.proto.ListServicesRequest;
 import io.stackctl.wire.proto.ListStackLocksReply;
@@ -32,11 +40,24 @@ import io.stackctl.wire.proto.ListTasksReply;
 import io.stackctl.wire.proto.ListTasksRequest;
 import io.stackctl.wire.proto.LockStacksReply;
 import io.stackctl.wire.proto.LockStacksRequest;
+import io.stackctl.wire.proto.LogLine;
+import io.stackctl.wire.proto.LogsRequest;
 import io.stackctl.wire.proto.NodeMessage;
+import io.stackctl.wire.proto.NodeStateMessage;
+import io.stackctl.wire.proto.NodeStatusMessage;
+import io.stackctl.wire.proto.PhaseMessage;
 import io.stackctl.wire.proto.PlanMessage;
+import io.stackctl.wire.proto.RemoveStacksReply;
+import io.stackctl.wire.proto.RemoveStacksRequest;
 import io.stackctl.wire.proto.ServiceSpecMessage;
 import io.stackctl.wire.proto.ServiceStateMessage;
+import io.stackctl.wire.proto.StackPhaseMessage;
+import io.stackctl.wire.proto.StackResultMessage;
 import io.stackctl.wire.proto.StackRevisionMessage;
+import io.stackctl.wire.proto.StackSpecMessage;
+import io.stackctl.wire.proto.StackStatusMessage;
+import io.stackctl.wire.proto.WatchStackRequest;
+import io.stackctl.wire.proto.WebhooksGrpc;
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
 import java.nio.file.Path;
@@ -45,6 +66,8 @@ import java.util.concurrent.TimeUnit;
 
 /** Answers the calls of the common commands with sample data, so that the CLI loads the classes that it needs for a real cluster. */
 final class TrainingDaemon implements AutoCloseable {
+    private static final ByteString LINE = ByteString.copyFromUtf8(NAME + "\n");
+
     private final EventLoopGroup threads = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
     private final Server server;
 
@@ -59,6 +82,8 @@ final class TrainingDaemon implements AutoCloseable {
                 .withChildOption(ChannelOption.SO_KEEPALIVE, null)
                 .addService(new SampleDaemon())
                 .addService(new SampleControl())
+                .addService(new SampleCommands())
+                .addService(new SampleWebhooks())
                 .build()
                 .start();
     }
@@ -87,9 +112,44 @@ final class TrainingDaemon implements AutoCloseable {
         }
     }
 
-    /** Lists the services of the last deploy, with one task each. */
+    /** Every command prints a line and succeeds. */
+    private static final class SampleCommands extends CommandsGrpc.CommandsImplBase {
+        @Override
+        public StreamObserver<ExecInput> exec(StreamObserver<ExecOutput> to) {
+            return new StreamObserver<>() {
+                @Override
+                public void onNext(ExecInput input) {
+                    if (input.hasStart()) {
+                        to.onNext(ExecOutput.newBuilder().setOutput(LINE).build());
+                        respond(to, ExecOutput.newBuilder().setExitCode(0).build());
+                    }
+                }
+
+                @Override
+                public void onError(Throwable failure) {
+                    // The CLI has ended the call.
+                }
+
+                @Override
+                public void onCompleted() {
+                    // The response is complete already.
+                }
+            };
+        }
+    }
+
+    private static final class SampleWebhooks extends WebhooksGrpc.WebhooksImplBase {
+        @Override
+        public void listProblems(ListProblemsRequest request, StreamObserver<ListProblemsReply> to) {
+            respond(to, ListProblemsReply.getDefaultInstance());
+        }
+    }
+
+    /** Lists the services of the last deploy, with one running task each. */
     private static final class SampleControl extends ControlGrpc.ControlImplBase {
-        private final NodeMessage node = filled(NodeMessage.newBuilder()).build();
+        private final NodeMessage node = filled(NodeMessage.newBuilder())
+                .setStatus(NodeStatusMessage.newBuilder().setState(NodeStateMessage.NODE_STATE_READY))
+                .build();
         private volatile List<ServiceSpecMessage> specs = List.of();
 
         @Override
@@ -123,7 +183,8 @@ final class TrainingDaemon implements AutoCloseable {
             if (!specs.isEmpty()) {
                 filled(reply.addStacksBuilder())
                         .getStackBuilder()
-                        .addRevisions(filled(StackRevisionMessage.newBuilder()));
+                        .addRevisions(filled(StackRevisionMessage.newBuilder())
+                                .setResult(StackResultMessage.STACK_RESULT_SETTLED));
             }
             respond(to, reply.build());
         }
@@ -157,6 +218,50 @@ final class TrainingDaemon implements AutoCloseable {
             respond(to, reply.build());
         }
 
+        @Override
+        public void watchStack(WatchStackRequest request, StreamObserver<StackStatusMessage> to) {
+            to.onNext(status());
+        }
+
+        @Override
+        public void logs(LogsRequest request, StreamObserver<LogLine> to) {
+            respond(
+                    to,
+                    filled(LogLine.newBuilder())
+                            .clearWarning()
+                            .clearAttributes()
+                            .setServiceId(specs.getFirst().getName())
+                            .setText(LINE)
+                            .build());
+        }
+
+        @Override
+        public void describeStack(DescribeStackRequest request, StreamObserver<StackSpecMessage> to) {
+            respond(
+                    to,
+                    StackSpecMessage.newBuilder()
+                            .setName(NAME)
+                            .addAllServices(specs)
+                            .build());
+        }
+
+        @Override
+        public void removeStacks(RemoveStacksRequest request, StreamObserver<RemoveStacksReply> to) {
+            specs = List.of();
+            respond(to, filled(RemoveStacksReply.newBuilder()).build());
+        }
+
+        private StackStatusMessage status() {
+            return filled(StackStatusMessage.newBuilder())
+                    .setPhase(
+                            specs.isEmpty()
+                                    ? StackPhaseMessage.STACK_PHASE_ABSENT
+                                    : StackPhaseMessage.STACK_PHASE_SETTLED)
+                    .addAllServices(services())
+                    .addNodes(node)
+                    .build();
+        }
+
         private List<ServiceStateMessage> services() {
             return specs.stream().map(SampleControl::service).toList();
         }
@@ -167,7 +272,10 @@ final class TrainingDaemon implements AutoCloseable {
                     .setId(spec.getName())
                     .setName(spec.getName())
                     .setStack(NAME);
-            filled(state.addTasksBuilder()).setNode(NAME).getKeyBuilder().setService(spec.getName());
+            var task = filled(state.addTasksBuilder()).setNode(NAME).setDesired(DesiredMessage.DESIRED_RUNNING);
+            task.getKeyBuilder().setService(spec.getName());
+            task.getStatusBuilder().setPhase(PhaseMessage.PHASE_RUNNING);
+            filled(task.getServingBuilder().getInBuilder());
             return state.build();
         }
     }

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** A temporary home for the CLI in training, with a stack and a context that lead only to the {@link TrainingDaemon}. */
+/** A temporary home for the CLI in training, with a stack, a project and a context that lead only to the {@link TrainingDaemon}. */
 record TrainingDirectory(Path path) implements AutoCloseable {
     private static final List<String> COMMANDS = List.of(
             "config -c stack.yml",
@@ -25,7 +25,17 @@ record TrainingDirectory(Path path) implements AutoCloseable {
             "__complete -- ps t",
             // FastParser leaves this form to picocli.
             "ps --no-trunc=true train",
-            "--help");
+            "--help",
+            "info",
+            "config --project",
+            "deploy --project",
+            "diff",
+            "ps",
+            "status",
+            "history",
+            "logs --tail 5",
+            "exec web true",
+            "down --yes");
 
     /** The second command reuses the connection of the first. */
     private static final List<String> SSH_COMMANDS = List.of("ls --context train", "ls --context train");
@@ -42,6 +52,7 @@ record TrainingDirectory(Path path) implements AutoCloseable {
     /** Writes the inputs of the training, and returns its command lines. */
     List<String> prepare() throws IOException {
         copyResource("stack.yml", path);
+        copyResource("compose.yaml", path);
         var ssh = copyResource("ssh", Files.createDirectory(path.resolve("bin")));
         Files.setPosixFilePermissions(ssh, PosixFilePermissions.fromString("rwx------"));
         Files.write(

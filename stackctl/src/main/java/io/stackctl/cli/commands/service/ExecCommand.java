@@ -4,12 +4,11 @@ import io.stackctl.cli.client.RemoteCommand;
 import io.stackctl.cli.compose.LocalProject;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.ExitCode;
-import io.stackctl.cli.framework.SpecCustomizer;
+import io.stackctl.cli.framework.TakesContainerCommand;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -29,7 +28,7 @@ import picocli.CommandLine.Parameters;
             "stackctl exits with the command's exit code. If stackctl is interrupted or loses its "
                     + "connection, the command receives SIGHUP."
         })
-public final class ExecCommand implements Callable<Integer>, SpecCustomizer {
+public final class ExecCommand implements Callable<Integer>, TakesContainerCommand {
     private final CommandContext context;
 
     @Parameters(index = "0", paramLabel = "SERVICE|TASK", description = "Service or task to run the command in")
@@ -49,12 +48,6 @@ public final class ExecCommand implements Callable<Integer>, SpecCustomizer {
 
     public ExecCommand(CommandContext context) {
         this.context = context;
-    }
-
-    /** Stops option parsing at the task, because the remaining arguments belong to the command. */
-    @Override
-    public void customize(CommandSpec spec) {
-        spec.parser().stopAtPositional(true);
     }
 
     @Override

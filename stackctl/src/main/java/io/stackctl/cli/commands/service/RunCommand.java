@@ -10,7 +10,7 @@ import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.framework.CommandHint;
 import io.stackctl.cli.framework.ExitCode;
-import io.stackctl.cli.framework.SpecCustomizer;
+import io.stackctl.cli.framework.TakesContainerCommand;
 import io.stackctl.cli.registry.RegistryCredentials;
 import io.stackctl.compose.model.ImageReference;
 import io.stackctl.diagnostic.Suggestion;
@@ -29,7 +29,6 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -53,7 +52,7 @@ import picocli.CommandLine.Parameters;
             "In a project, dependencies are started first, and a service's short name implies -i, and -t at a terminal.",
             "The command runs once. It is not restarted if it fails, or if its node is lost or drained."
         })
-public final class RunCommand implements Callable<Integer>, SpecCustomizer {
+public final class RunCommand implements Callable<Integer>, TakesContainerCommand {
     /** A name without a registry, tag or digest. */
     private static final Pattern BARE_NAME = Pattern.compile("[^/:@]+");
 
@@ -119,12 +118,6 @@ public final class RunCommand implements Callable<Integer>, SpecCustomizer {
 
     public RunCommand(CommandContext context) {
         this.context = context;
-    }
-
-    /** Stops option parsing at the service, because the remaining arguments belong to the command. */
-    @Override
-    public void customize(CommandSpec spec) {
-        spec.parser().stopAtPositional(true);
     }
 
     @Override

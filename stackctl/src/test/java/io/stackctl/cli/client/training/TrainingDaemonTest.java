@@ -37,7 +37,9 @@ final class TrainingDaemonTest {
 
             var result = program.run(Duration.ofMinutes(2), 1 << 20);
 
-            assertThat(result.code()).as(result.errors()).isZero();
+            assertThat(result.code())
+                    .as("%s%n%s", result.errors(), result.output().excerpt())
+                    .isZero();
             assertThat(result.output().excerpt()).contains("train_web.1");
         }
     }
