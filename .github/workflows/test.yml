@@ -30,8 +30,19 @@ jobs:
           cache: maven
       - run: . bin/lib/debian-packages.sh && ensure_maven && mvn --batch-mode --no-transfer-progress verify
 
-  ci:
+  # The steps of .ci/run, side by side.
+  static:
     uses: ./.github/workflows/verify.yml
     with:
-      name: ci
-      command: .ci/run
+      name: static
+      command: ./verify build shellcheck eslint actionlint
+
+  tests:
+    strategy:
+      fail-fast: false
+      matrix:
+        steps: [unit smoke, slow, e2e, sim, store hostile corpus]
+    uses: ./.github/workflows/verify.yml
+    with:
+      name: ${{ matrix.steps }}
+      command: STACKCTL_TEST_CI=1 ./verify compile ${{ matrix.steps }}
