@@ -86,6 +86,27 @@ class ProjectBuildTest {
     }
 
     @Test
+    void aReleaseOmitsEmptyUploadsAndServiceIdsUnlessItsProgressIsPlain() throws IOException {
+        String services = """
+                x-app: &app {build: {context: ., target: wanted, args: {GREETING: %s}}, %s}
+                services: {first: *app, second: *app}
+                """;
+        String file = project("quiet", services.formatted("one", QUICK));
+        good("deploy", "--project", "--detach", "-c", file, "quiet");
+
+        Files.writeString(Path.of(file), services.formatted("two", QUICK));
+        assertThat(good("deploy", "--project", "--detach", "-c", file, "quiet").all())
+                .containsOnlyOnce(": sent ")
+                .contains("Updating service quiet_first\n")
+                .doesNotContain("shares the build");
+
+        Files.writeString(Path.of(file), services.formatted("three", QUICK));
+        assertThat(good("deploy", "--project", "--progress", "plain", "-c", file, "quiet")
+                        .all())
+                .contains("sent 0 of", "Updating service quiet_first (id: ", "shares the build");
+    }
+
+    @Test
     void aLargeFileReachesItsContainerAndTheShortCommandsFindIt() throws IOException {
         var file = project("large", """
         services:

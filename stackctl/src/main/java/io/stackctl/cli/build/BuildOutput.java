@@ -43,7 +43,7 @@ final class BuildOutput {
     BuildOutput(CommandContext context, boolean quiet) {
         this.context = context;
         this.quiet = quiet;
-        this.complete = !quiet && context.globals().printsBuildOutput();
+        this.complete = !quiet && context.globals().printsDetails();
         this.live = context.terminal().errIsTerminal()
                 && !context.environment().getOrDefault("TERM", "dumb").equals("dumb");
         this.area = LiveArea.of(context.terminal().err());

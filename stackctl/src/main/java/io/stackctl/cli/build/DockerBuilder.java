@@ -139,8 +139,10 @@ final class DockerBuilder {
             for (var name : names) {
                 engine.tag(same.get().id(), name);
             }
-            printNotice("Image " + target.image() + " shares the build of "
-                    + same.get().image());
+            if (context.globals().printsDetails()) {
+                printNotice("Image " + target.image() + " shares the build of "
+                        + same.get().image());
+            }
             return same.get().id();
         }
         for (var service : baseImageServices(target.build())) {

@@ -229,7 +229,8 @@ public final class ProjectImages {
                 reason.ifPresent(text -> printNotice("Image " + upload.image()
                         + " is taken from the local Docker Engine, because the nodes cannot pull it"
                         + (text.isEmpty() ? "" : ": " + text)));
-                sent.ifPresent(result -> printNotice(result.summary()));
+                sent.filter(result -> result.layers() > 0 || context.globals().printsDetails())
+                        .ifPresent(result -> printNotice(result.summary()));
             }
             pinned = pin(pinned, upload.image(), image::applyTo);
         }

@@ -97,8 +97,8 @@ public final class GlobalOptions {
         typedCommand = parser;
     }
 
-    /** Whether the user asked for the complete output of builds, which {@code --progress plain} means in Docker too. */
-    public boolean printsBuildOutput() {
+    /** Whether the user asked for every detail, such as the complete output of builds, which {@code --progress plain} means in Docker too. */
+    public boolean printsDetails() {
         return plainProgress;
     }
 

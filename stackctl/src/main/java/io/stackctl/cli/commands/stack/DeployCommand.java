@@ -420,7 +420,7 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand, G
         context.terminal().flush();
     }
 
-    private static Optional<String> line(PlanStep step) {
+    private Optional<String> line(PlanStep step) {
         return switch (step) {
             case PlanStep.Create(var subject, var _) -> Optional.of("Creating " + subject);
             case PlanStep.Change(var subject, var _, var _) -> Optional.of("Updating " + withId(subject));
@@ -431,9 +431,11 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand, G
         };
     }
 
-    /** Docker prints IDs only for services. */
-    private static String withId(Subject subject) {
-        return subject.kind() == ObjectKind.SERVICE && !subject.id().isEmpty()
+    /** Docker prints IDs only for services, and Compose prints none. */
+    private String withId(Subject subject) {
+        return subject.kind() == ObjectKind.SERVICE
+                        && !subject.id().isEmpty()
+                        && (!input.isProject() || context.globals().printsDetails())
                 ? subject + " (id: " + subject.id() + ")"
                 : subject.toString();
     }
