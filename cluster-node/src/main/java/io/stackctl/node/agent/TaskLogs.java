@@ -105,7 +105,7 @@ final class TaskLogs {
                 } else {
                     // Register all sources before reading: the first line read may not be the earliest.
                     var sources = new TreeMap<String, Integer>();
-                    request.getTaskIdsList().forEach(task -> sources.put(task, lines.open()));
+                    request.getTaskIdsList().forEach(task -> sources.computeIfAbsent(task, _ -> lines.open()));
                     sources.forEach(this::startReader);
                 }
                 try (var sink = link.publishLogs()) {

@@ -17,7 +17,7 @@ import io.stackctl.node.trust.Principal;
 import io.stackctl.view.StackPhase;
 import io.stackctl.wire.proto.LogLine;
 import io.stackctl.wire.proto.LogsRequest;
-import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -115,7 +115,8 @@ public final class TaskLogs {
                     .flatMap(service -> tasksOf(state, service).stream())
                     .toList();
         }
-        var tasks = new ArrayList<Task>();
+        // Several targets may select the same task, such as its service and its ID.
+        var tasks = new LinkedHashSet<Task>();
         for (var target : request.getTargetsList()) {
             var service = Lookup.service(state, target);
             if (service.isPresent()) {
