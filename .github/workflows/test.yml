@@ -41,7 +41,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        steps: [unit smoke, slow, e2e, sim, store hostile corpus]
+        steps: [unit, smoke slow, e2e, sim, store hostile corpus]
     uses: ./.github/workflows/verify.yml
     with:
       name: ${{ matrix.steps }}

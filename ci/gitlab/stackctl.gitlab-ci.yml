@@ -24,7 +24,7 @@
 variables:
   STACKCTL_IMAGE: maven:3.10.0-eclipse-temurin-25
   STACKCTL_DOCKER_IMAGE: docker:28.5.1-dind
-  # With --project in STACKCTL_OPTIONS, auto finds the files as Compose does, including the override file.
+  # With --project in STACKCTL_OPTIONS, auto uses the files of the stack's last deploy, and a first deploy finds them as Compose does.
   # Otherwise it is the first of docker-compose.yml, compose.yaml, compose.yml and docker-compose.yaml that exists.
   STACKCTL_COMPOSE_FILES: auto
   STACKCTL_RULE: ""
@@ -104,7 +104,7 @@ variables:
     - export STACKCTL_CERTIFICATE="$(mktemp -d)/job.pem"
     - stackctl swarm trust login --rule "$STACKCTL_RULE"
     - |
-      # stackctl_choose_files OPTION...: sets stackctl_files. A project gets none, so that the CLI finds them as Compose does.
+      # stackctl_choose_files OPTION...: sets stackctl_files. A project gets none, so that the CLI chooses them.
       stackctl_choose_files() {
         stackctl_files=$STACKCTL_COMPOSE_FILES
         if [ "$stackctl_files" = auto ]; then

@@ -12,7 +12,7 @@ inputs:
     description: Name of the stack
     required: true
   compose-files:
-    description: Compose files, separated by commas. With --project in the options, auto finds them as Compose does, including the override file. Otherwise it is the first of docker-compose.yml, compose.yaml, compose.yml and docker-compose.yaml that exists
+    description: Compose files, separated by commas. With --project in the options, auto uses those of the stack's last deploy, and a first deploy finds them as Compose does. Otherwise it is the first of docker-compose.yml, compose.yaml, compose.yml and docker-compose.yaml that exists
     default: auto
   command:
     description: diff or deploy. The default is diff for pull requests and merge queues, and deploy for other events

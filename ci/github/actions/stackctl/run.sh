@@ -41,7 +41,7 @@ fi
 
 stackctl swarm trust login --rule "$INPUT_RULE" || failed Login $?
 
-# compose_files OPTION...: prints the files to name. It prints none for a project, so that the CLI finds them as Compose does.
+# compose_files OPTION...: prints the files to name. It prints none for a project, so that the CLI chooses them.
 compose_files() {
   files=$INPUT_COMPOSE_FILES
   if [ "$files" = auto ]; then

@@ -85,9 +85,7 @@ final class KeptServices {
         this.ignoresFailureAction = policy.caution() == RollbackPolicy.Caution.ALL_DATA;
         this.upgraded = new UpgradedStorage(state, target, presumesUnwritten);
         if (policy.caution() != RollbackPolicy.Caution.NONE) {
-            Optional<DefaultRollback> unasked = policy.caution() == RollbackPolicy.Caution.UNASKED
-                    ? Optional.of(new DefaultRollback(release))
-                    : Optional.empty();
+            Optional<DefaultRollback> unasked = policy.defaultRollback(release);
             keepUpgradedData();
             unasked.ifPresent(this::keepUnasked);
             if (!policy.isRequested()) {
@@ -304,7 +302,7 @@ final class KeptServices {
                                 group.getValue(),
                                 group.getKey().text(group.getValue().size() > 1)))
                         .collect(Collectors.joining("; "))
-                + (byReason.size() > MAX_EXPLAINED ? "; further services are not either" : "");
+                + (byReason.size() > MAX_EXPLAINED ? "; other services are not rolled back either" : "");
         String command = Rollbacks.command(release.stack(), target);
         if (protectsData()) {
             return new Refusal.Declined(

@@ -63,7 +63,7 @@ final class MeantRelease {
                 reason,
                 previous()
                         .map(target -> new Refusal.Declined.Alternative(
-                                "To go back to revision " + target.number() + " anyway, run",
+                                "To roll back to revision " + target.number() + " anyway, run",
                                 Rollbacks.command(stack, target))));
     }
 
@@ -93,7 +93,7 @@ final class MeantRelease {
                         "the automatic rollback is still trying the old version of " + KeptServices.subject(names)
                                 + " after a migration",
                         Optional.of(new Refusal.Declined.Alternative(
-                                "To go back without that trial, run", Rollbacks.command(stack, target)))));
+                                "To roll back without that trial, run", Rollbacks.command(stack, target)))));
     }
 
     /** Only the services that the release changes count, and a manual update, which a rollback undoes alone. */
@@ -217,7 +217,7 @@ final class MeantRelease {
         List<String> names = current.services()
                 .filter(live -> hasEndedInRollback()
                         && live.updatedAt().isAfter(current.revision().at())
-                        && Rollbacks.isChangedByHand(current, live))
+                        && Rollbacks.isManuallyChanged(current, live))
                 .map(Service::name)
                 .toList();
         return stillRuns(names, "a manual update from after the rollback", revision);

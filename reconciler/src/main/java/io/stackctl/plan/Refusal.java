@@ -332,7 +332,7 @@ public sealed interface Refusal {
 
     /** A rollback leaves a release in place, because undoing it could do harm, or the caller may mean another. */
     record Declined(String reason, Optional<Alternative> alternative) implements Refusal {
-        /** The command that undoes the release all the same, and the words that introduce it. */
+        /** The command that undoes the release anyway, and its introductory text. */
         public record Alternative(String purpose, String command) {
             public String text() {
                 return purpose + ": " + command;

@@ -41,7 +41,7 @@ sealed interface RollbackAction {
     record Unreached(String shortName, SpecKey key) implements RollbackAction {}
 
     /** The service stays on its new definition. With {@code pauses}, its rollout must not begin beside the restored dependencies. */
-    record Keep(Service live, KeptServices.Reason reason, boolean pauses) implements RollbackAction {}
+    record Keep(Service live, boolean pauses) implements RollbackAction {}
 
     /** The service keeps the update that repaired it for the canceled pre-deploy commands. */
     record KeepRepair(Service live) implements RollbackAction {}

@@ -17,7 +17,6 @@ import io.stackctl.plan.RollbackAction.Remove;
 import io.stackctl.plan.RollbackAction.Restore;
 import io.stackctl.plan.RollbackAction.RestoreStopped;
 import io.stackctl.plan.RollbackAction.Unreached;
-import io.stackctl.plan.RollbackPolicy.Caution;
 import io.stackctl.plan.RollbackPolicy.Scope;
 import io.stackctl.release.Release;
 import io.stackctl.release.Rollbacks;
@@ -56,8 +55,7 @@ final class RollbackActions {
         this.release = release;
         this.target = target;
         this.policy = policy;
-        this.unasked =
-                policy.caution() == Caution.UNASKED ? Optional.of(new DefaultRollback(release)) : Optional.empty();
+        this.unasked = policy.defaultRollback(release);
         this.kept = KeptServices.of(release, target, policy);
         this.secrets = new CurrentSecrets(
                 draft,
@@ -134,7 +132,7 @@ final class RollbackActions {
         Optional<KeptServices.Reason> reason = kept.reason(live);
         boolean heldBack = reason.isPresent()
                 && unasked.filter(rollback -> rollback.isHeldBack(live)).isPresent();
-        reason.ifPresent(found -> decide(live, new Keep(live, found, heldBack)));
+        reason.ifPresent(_ -> decide(live, new Keep(live, heldBack)));
         return reason.isPresent();
     }
 

@@ -37,6 +37,11 @@ record RollbackPolicy(Scope scope, Caution caution, RolloutCause cause, boolean 
         UNASKED
     }
 
+    /** Present if nobody has asked for the rollback. */
+    Optional<DefaultRollback> defaultRollback(Release release) {
+        return caution == Caution.UNASKED ? Optional.of(new DefaultRollback(release)) : Optional.empty();
+    }
+
     static RollbackPolicy requested(Scope scope, Caution caution, long target, boolean keepsSecrets) {
         return new RollbackPolicy(
                 scope, caution, new RolloutCause.RollbackRequested(Optional.of(target)), keepsSecrets);

@@ -202,7 +202,7 @@ public final class StackRollback {
 
     /**
      * Plans a plain rollback of a release that has not converged, or of its rollback, if it has to leave something as it is.
-     * Only {@code abort} and {@code --to} put an old image back on data that a failed release may have upgraded.
+     * Only {@code abort} and {@code --to N} put an old image back on data that a failed release may have upgraded.
      */
     private Optional<Planned> sparingData(Release current) {
         Stack stack = RunTemplates.beforeRuns(current.cluster(), current.stack());

@@ -55,7 +55,7 @@ public final class CommandOrder {
         return List.copyOf(changes);
     }
 
-    /** Whether the change only serves this order, and so is nothing that a user has changed. */
+    /** Whether the change only records commands or deploy files, and so is nothing that a user has changed. */
     public static boolean isBookkeeping(Change change) {
         return change instanceof Change.PutAcceptedCommand
                 || change instanceof Change.RemoveAcceptedCommand

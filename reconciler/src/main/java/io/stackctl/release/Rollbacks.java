@@ -141,7 +141,7 @@ public final class Rollbacks {
     public static Optional<SpecKey> beforeUnfinishedUpdate(Release release, Service service) {
         boolean updating = direction(service).equals(Optional.of(Progress.Direction.FORWARD));
         if (!updating
-                || !isChangedByHand(release, service)
+                || !isManuallyChanged(release, service)
                 || release.revision().origin().skips(service.name())) {
             return Optional.empty();
         }
@@ -242,7 +242,7 @@ public final class Rollbacks {
     }
 
     /** Whether the service runs something else than the revision names, apart from restarts and scaling. */
-    public static boolean isChangedByHand(Release release, Service service) {
+    public static boolean isManuallyChanged(Release release, Service service) {
         return release.key(service.id())
                 .filter(key -> differsFrom(release, service, key))
                 .isPresent();

@@ -36,7 +36,7 @@ final class FastParser {
 
     /** Returns the command with its options and arguments set; empty if picocli must parse the line. */
     static Optional<Callable<?>> command(CommandContext context, Path indexFile, String... arguments)
-            throws CommandException {
+            throws CommandException, NoProjectException {
         int start = 0;
         while (start + 1 < arguments.length && CommandTree.OPTIONS_WITH_VALUE.contains(arguments[start])) {
             start += 2;
@@ -73,8 +73,8 @@ final class FastParser {
         }
     }
 
-    /** Assigns all values, or returns false. It then has changed nothing, unless the options were needed to look for a project. */
-    private boolean parse(List<String> line, boolean isTopLevel) throws CommandException {
+    /** Assigns all values, or changes nothing and returns false. */
+    private boolean parse(List<String> line, boolean isTopLevel) throws CommandException, NoProjectException {
         List<Binding> bindings = new ArrayList<>();
         List<String> arguments = new ArrayList<>();
         for (int index = 0; index < line.size(); index++) {
@@ -108,7 +108,10 @@ final class FastParser {
         }
         if (arguments.isEmpty() && isTopLevel && command instanceof ProjectCommand inProject) {
             bindings.forEach(this::assign);
-            return inProject.defaultToProjectStack();
+            if (!inProject.defaultToProjectStack()) {
+                throw new NoProjectException();
+            }
+            return true;
         }
         if (!bindPositionals(arguments, bindings)) {
             return false;

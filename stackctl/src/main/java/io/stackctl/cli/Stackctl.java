@@ -112,16 +112,23 @@ public final class Stackctl implements Callable<Integer> {
             if (command.isPresent()) {
                 return (Integer) command.get().call();
             }
+        } catch (NoProjectException _) {
+            return runWithPicocli(context, refused, /* mayHaveProject= */ false, arguments);
         } catch (Exception failure) {
             return report(context, failure, refused);
         }
+        return runWithPicocli(context, refused, /* mayHaveProject= */ true, arguments);
+    }
+
+    private static int runWithPicocli(
+            CommandContext context, List<Hazard> refused, boolean mayHaveProject, String... arguments) {
         var line = createParser(context, arguments);
         line.setParameterExceptionHandler((error, _) -> {
             context.printNotice(UsageErrors.text(error, composeAdvice(context, arguments)));
             return ExitCode.ERROR.number();
         });
         line.setExecutionExceptionHandler((failure, _, _) -> report(context, failure, refused));
-        line.setExecutionStrategy(parsed -> execute(context, parsed));
+        line.setExecutionStrategy(parsed -> execute(context, parsed, mayHaveProject));
         line.setOut(writer(context.terminal().out()));
         // picocli prints the stack trace of a bug, whose message can quote an argument.
         var trace = new StringWriter();
@@ -146,7 +153,7 @@ public final class Stackctl implements Callable<Integer> {
     }
 
     /** Runs the command, or prints its help if {@code --help} appears before or after its name. */
-    private static int execute(CommandContext context, ParseResult parsed) {
+    private static int execute(CommandContext context, ParseResult parsed, boolean mayHaveProject) {
         var path = parsed.asCommandLineList();
         reportOptions(context, parsed);
         if (path.stream().noneMatch(CommandLine::isUsageHelpRequested)) {
@@ -154,7 +161,7 @@ public final class Stackctl implements Callable<Integer> {
             try {
                 if (last.getCommand() instanceof ProjectCommand command
                         && last.getParseResult().matchedPositionals().isEmpty()
-                        && !command.defaultToProjectStack()) {
+                        && !(mayHaveProject && command.defaultToProjectStack())) {
                     throw new CommandLine.MissingParameterException(
                             last, last.getCommandSpec().positionalParameters().getFirst(), "no project");
                 }

@@ -32,7 +32,7 @@ class ComposeAdviceTest {
             --dry-run up -d ~ stackctl diff --project
             -f a.yml deploy demo ~ stackctl deploy -c a.yml demo
             -f a.yml -f b.yml logs -f web ~ COMPOSE_FILE=a.yml:b.yml stackctl logs -f web
-            -f $a.yml ps -a ~ COMPOSE_FILE='$a.yml' stackctl ps
+            -f $a.yml ps -a ~ COMPOSE_FILE='$a.yml' stackctl ps -a
             -f a.yml pull -q web ~ stackctl up -c a.yml --project
             build --build-arg A=1 --no-cache ~ stackctl up --project
             push ~ stackctl up --project --push
@@ -66,7 +66,7 @@ class ComposeAdviceTest {
                         + "--remove-orphans --scale=a=2 -t5 --timestamps --wait --wait-timeout=5 -w --watch -y --yes "
                         + "--all-resources --ansi=never --compatibility --dry-run -fa --parallel=1 --project-directory=a -pa",
                 "down: --remove-orphans --rmi=all -t5 --dry-run",
-                "ps: -a --all --orphans --services --status=running",
+                "ps: --orphans --services --status=running",
                 "logs web: --index=1 --no-color --no-log-prefix",
                 "exec web sh: -d --detach --index=1",
                 "run web: --cap-add=a --cap-drop=a --env-from-file=a -la -p80 --pull=always -q "

@@ -79,7 +79,7 @@ class DetachedUpTest {
         shows(updating("web", fresh(1, Phase.RUNNING), old(2), fresh(2, Phase.STARTING)));
         var run = run(line);
         assertThat(run.err()).contains("containers started in ").doesNotContain("WARNING");
-        assertThat(run.out()).isEqualTo("Updating service demo_web (id: sid-web)\n");
+        assertThat(run.out()).isEqualTo("Updating service demo_web\n");
         assertThat(run.code()).isZero();
     }
 

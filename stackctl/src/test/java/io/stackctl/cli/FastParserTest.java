@@ -42,6 +42,8 @@ class FastParserTest {
     private static Optional<Callable<?>> read(CommandContext context, Path index, String... line) {
         try {
             return FastParser.command(context, index, line);
+        } catch (NoProjectException _) {
+            return Optional.empty();
         } catch (CommandException failure) {
             throw new AssertionError(failure);
         }

@@ -39,7 +39,7 @@ class OptionValuesTest {
     private Path directory;
 
     @Test
-    void everyValueThatHelpListsIsAccepted() throws IOException, CommandException {
+    void everyValueThatHelpListsIsAccepted() throws IOException, CommandException, NoProjectException {
         var check = new ArgumentCheck(directory);
         Path index = directory.resolve("index");
         CommandIndexWriter.main(new String[] {index.toString()});

@@ -129,7 +129,7 @@ final class ScaleMeasurements {
                 "--resolve-image",
                 "never",
                 "-c",
-                leader.write("settle.yml", ROLLING.formatted("rolling:1", STACK_TASKS))
+                leader.write("rolling.yml", ROLLING.formatted("rolling:1", STACK_TASKS))
                         .toString(),
                 "rolling");
         smallRequests();

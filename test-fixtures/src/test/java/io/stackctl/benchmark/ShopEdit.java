@@ -16,13 +16,13 @@ enum ShopEdit {
     LIMIT("Memory limit", Map.of("memory", "300M"), minimum(3, 0), minimum(3, 0)),
     HEALTH("Health check every 4 s", Map.of("interval", "4s"), minimum(3, 0), minimum(3, 0)),
     STOP_FIRST("New image, stop-first", Map.of("version", "2", "order", "stop-first"), minimum(3, 1), minimum(3, 0)),
-    SCALE_UP("Five replicas", Map.of("replicas", "5"), minimum(1, 2), 0),
-    SCALE_DOWN("One replica", Map.of("replicas", "1"), 0, minimum(1, 2)),
+    SCALE_UP("Five replicas", Map.of("replicas", "5"), minimum(1, 0), 0),
+    SCALE_DOWN("One replica", Map.of("replicas", "1"), 0, minimum(1, 0)),
     SHRINK(
             "New image, two replicas, both at once, stop-first",
             Map.of("version", "2", "replicas", "2", "parallelism", "2", "order", "stop-first"),
             minimum(1, 1),
-            minimum(1, 2)),
+            minimum(1, 0)),
     CONSTRAINT("Constraint that excludes a node", Map.of("constraint", "node.hostname != host3"), minimum(1, 0), 0),
     LABEL("Service label", Map.of("team", "sales"), 0, 0),
     CONFIG("nginx config", Map.of("config", "2", "server", "listen 80; gzip on;"), minimum(2, 0), minimum(2, 0)),
@@ -32,12 +32,12 @@ enum ShopEdit {
             minimum(2, 0),
             minimum(2, 0)),
     PORT("Second published port", Map.of("more-ports", ", \"8101:80\""), 0, 0),
-    WORKER("Worker command", Map.of("queue", "mail"), minimum(2, 1), minimum(2, 1)),
+    WORKER("Worker command", Map.of("queue", "mail"), minimum(2, 0), minimum(2, 0)),
     DELAY(
             "Worker command, with a delay of 8 s",
             Map.of("queue", "mail", "delay", "8s"),
-            minimum(2, 1) + 8,
-            minimum(2, 1)),
+            minimum(2, 0) + 8,
+            minimum(2, 0)),
     CONFIG_TYPO("Typo in the nginx config", Map.of("config", "4", "server", "listen 80"), 0, 0),
     TARGET_TYPO("Mistyped container port", Map.of("target", "81"), 0, 0),
     DATABASE("Database option (unavoidable outage)", Map.of("cache", "128mb"), minimum(1, 1), minimum(1, 1)),
@@ -71,8 +71,7 @@ enum ShopEdit {
     }
 
     /**
-     * A stop-first batch takes the drain time of 1 s. A replacement is checked as soon as it listens, so only an added
-     * replica waits for the health check's interval of 2 s.
+     * A stop-first batch of a server takes the drain time of 1 s. A new task is checked as soon as it listens.
      */
     private static int minimum(int batches, int secondsPerBatch) {
         return batches * secondsPerBatch + MONITOR_SECONDS;

@@ -2,6 +2,7 @@ package io.stackctl.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Task;
 import io.stackctl.fixtures.Await;
 import io.stackctl.fixtures.node.FakeRuntime.Verb;
@@ -41,6 +42,76 @@ class ComposeHabitsTest {
     @AfterEach
     void stop() {
         cluster.close();
+    }
+
+    @Test
+    void psAndTheEndOfTheLogsShowWhatRunsNow() throws Exception {
+        deploy("web: {<<: *app}", "first");
+        String crashed = task("demo_web");
+        cluster.engine().write(crashed, "old line\n", false);
+        cluster.engine().exit(crashed, 3);
+        Await.until(
+                "the replica is down",
+                Duration.ofMinutes(1),
+                () -> cluster.state().tasks().values().noneMatch(Task::alive));
+        assertThat(ProcessRun.of(cluster, "ps", "--no-trunc", "demo").out()).contains(crashed);
+        assertThat(ProcessRun.of(cluster, "logs", "--tail", "5", "demo").out()).contains("old line");
+
+        deploy("web: {<<: *app, environment: {FIXED: 1}}", "second");
+        cluster.engine().write(task("demo_web"), "new line\n", false);
+
+        assertThat(ProcessRun.of(cluster, "ps", "--no-trunc", "demo").out())
+                .contains(task("demo_web"))
+                .doesNotContain(crashed);
+        for (String line : List.of(
+                "ps -a demo", "ps -q demo", "ps -o json demo", "ps -f name=demo_web demo", "service ps demo_web")) {
+            assertThat(ProcessRun.of(cluster, line.split(" ", -1)).out())
+                    .as(line)
+                    .contains(crashed);
+        }
+        for (String line : List.of("logs --tail 5 demo", "logs --tail 5 demo_web")) {
+            assertThat(ProcessRun.of(cluster, line.split(" ", -1)).out())
+                    .as(line)
+                    .contains("new line")
+                    .doesNotContain("old line");
+        }
+        for (String line : List.of(
+                "logs demo",
+                "logs --since 1970-01-01T00:00:00Z --tail 5 demo",
+                "logs --tail 5 --all demo",
+                "logs --tail 5 demo_web.1",
+                "logs --tail 5 demo_web " + crashed)) {
+            assertThat(ProcessRun.of(cluster, line.split(" ", -1)).out())
+                    .as(line)
+                    .contains("old line");
+        }
+    }
+
+    @Test
+    void psShowsTheLastFailureOfARunningReplicaOnlyIfItKeepsCrashing() throws Exception {
+        deploy("web: {<<: *app, restart: always}", "first");
+        // A task that outlives this period would count as recovered.
+        deploy("web: {<<: *app, restart: always, deploy: {update_config: {monitor: 9m}}}", "second");
+
+        String first = crashAndAwaitRestart();
+        assertThat(ProcessRun.of(cluster, "ps", "demo").out()).doesNotContain(first);
+
+        String second = crashAndAwaitRestart();
+        assertThat(ProcessRun.of(cluster, "ps", "demo").out()).contains(second).doesNotContain(first);
+    }
+
+    private String crashAndAwaitRestart() throws InterruptedException {
+        String crashed = task("demo_web");
+        cluster.engine().exit(crashed, 3);
+        Await.until(
+                "another task runs",
+                Duration.ofMinutes(1),
+                () -> cluster.state()
+                        .tasks()
+                        .values()
+                        .anyMatch(task -> task.phase() == Phase.RUNNING
+                                && !task.id().value().equals(crashed)));
+        return crashed;
     }
 
     private void deploy(String services, String message) throws IOException {

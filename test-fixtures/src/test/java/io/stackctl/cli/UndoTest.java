@@ -308,7 +308,7 @@ class UndoTest {
         String output = run(8, jobOf('b'), "rollback shop");
 
         assertThat(web().image()).isEqualTo("app:2");
-        assertThat(printedCommand(output, "To go back")).isEqualTo("rollback --to 1 shop");
+        assertThat(printedCommand(output, "To roll back")).isEqualTo("rollback --to 1 shop");
     }
 
     @Test

@@ -189,7 +189,8 @@ class AccessRemediesTest {
                     .contains("value-second")
                     .doesNotContain("masked-");
         }
-        assertThat(manager.good("rollback mail") + manager.good("status mail")).doesNotContain("value-", "masked-");
+        assertThat(manager.good("rollback --accept secret:DB_PASSWORD mail") + manager.good("status mail"))
+                .doesNotContain("value-", "masked-");
     }
 
     @Test

@@ -65,7 +65,7 @@ final class NodeInternals {
     }
 
     /**
-     * Lets a leader that has stepped down stand again. jraft checks the old voters of a joint configuration after it has
+     * Lets a leader that has stepped down become a candidate again. jraft checks the old voters of a joint configuration after it has
      * stepped down for lack of the new ones. If it was the only old voter, it then records that it heard from a leader
      * at the end of time, and no election timeout ever expires.
      */

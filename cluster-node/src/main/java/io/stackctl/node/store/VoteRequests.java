@@ -28,7 +28,7 @@ final class VoteRequests implements UnaryOperator<RequestVoteRequest> {
     }
 
     /**
-     * A manager whose log ends with its removal cannot stand, so it must not refuse the others for lacking that entry.
+     * A manager whose log ends with its removal cannot become a candidate, so it must not refuse the others for lacking that entry.
      * This is safe, because no entry from the removal on was committed with this manager's acknowledgment.
      */
     private RequestVoteRequest ignoringOwnRemoval(RequestVoteRequest request) {

@@ -27,7 +27,7 @@ public final class GitClone {
         return WorkTree.repositoryRoot(real).map(root -> root.relativize(real).toString());
     }
 
-    /** How a file stands to what Git tracks. */
+    /** A file's Git tracking status. */
     public enum Tracking {
         UNTRACKED,
         /** Its size has changed, as when a pipeline appends its secrets. */

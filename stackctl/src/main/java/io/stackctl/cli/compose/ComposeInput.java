@@ -240,7 +240,7 @@ final class ComposeInput {
         return environment.variable(name);
     }
 
-    /** The compose files that Compose would find without options; none if there are none. */
+    /** The selected compose files, or else those that Compose would find. Empty if there are none. */
     List<String> foundFiles() {
         return fileNames;
     }

@@ -80,7 +80,7 @@ final class InputNames {
                 .map(file -> root().relativize(file).toString());
     }
 
-    /** Files may lie beside the first one, or in the working directory above it. */
+    /** Files may be beside the first one, or in the working directory above it. */
     private Path root() {
         return project.startsWith(absolute("")) ? absolute("") : project;
     }

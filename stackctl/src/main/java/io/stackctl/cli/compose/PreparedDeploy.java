@@ -111,7 +111,7 @@ public record PreparedDeploy(
                 isSubmitted);
     }
 
-    /** Builds for a command that will not submit the request, and so meets none of its hazards. */
+    /** Builds and uploads without checking the hazards first. */
     public PreparedDeploy buildAndUpload(
             CommandContext context, ClusterClient client, ProjectImages.Delivery delivery, boolean quiet)
             throws CommandException, ClusterException, InterruptedException {

@@ -162,7 +162,7 @@ record RememberedFiles(
                 .orElse(Checkout.NONE);
     }
 
-    /** Like {@link #find}, for a use that has another way if the choice is in doubt. */
+    /** Like {@link #find}, but empty if the choice is ambiguous. */
     static Optional<RememberedFiles> findIfCertain(
             CommandContext context, RememberedDeploys remembered, boolean namesEnvFiles) {
         try {

@@ -217,7 +217,7 @@ public final class StackInput {
         }
     }
 
-    static List<ServiceState> liveServices(ClusterClient client, String stack)
+    private static List<ServiceState> liveServices(ClusterClient client, String stack)
             throws ClusterException, InterruptedException {
         return client.services(Optional.of(stack), List.of()).services().stream()
                 .filter(service -> !service.service().removing()

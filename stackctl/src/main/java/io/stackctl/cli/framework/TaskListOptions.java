@@ -3,6 +3,7 @@ package io.stackctl.cli.framework;
 import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.Responses;
 import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.cli.listing.EarlierTasks;
 import io.stackctl.cli.listing.NodeConditions;
 import io.stackctl.cli.listing.OutOfSyncNodes;
 import io.stackctl.cli.listing.TaskRows;
@@ -13,6 +14,7 @@ import io.stackctl.report.HeldUpdates;
 import io.stackctl.report.ServiceState;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -41,8 +43,14 @@ public final class TaskListOptions {
         String print(ClusterClient client, Responses.Tasks tasks) throws ClusterException, InterruptedException;
     }
 
+    /** Whether the default table shows a project's earlier tasks. Filters and other formats, which scripts use, always show them. */
+    public enum History {
+        SHOWN,
+        HIDDEN
+    }
+
     /** Validates the flags before any request is sent. */
-    public Printer printer(CommandContext context) throws CommandException {
+    public Printer printer(CommandContext context, History history) throws CommandException {
         var filters = TaskRows.filters(filterFlags);
         Output output = format.output();
         var listing = new Listing(TaskRows.LAYOUT, output, quiet.quiet);
@@ -52,15 +60,18 @@ public final class TaskListOptions {
                 !noResolve,
                 output instanceof Output.Table,
                 context.clock().instant());
+        boolean isDefaultTable = output instanceof Output.Table(var template) && template.isEmpty() && !quiet.quiet;
+        boolean hidesHistory = history == History.HIDDEN && isDefaultTable && filterFlags.isEmpty();
         return (client, tasks) -> {
             var resolvedFilters = filters.has("node", NodeNames.SELF)
                     ? filters.replace("node", NodeNames.SELF, client.nodes().self())
                     : filters;
-            var rows = TaskRows.of(tasks, resolvedFilters, options);
+            var rows = TaskRows.of(
+                    tasks, resolvedFilters, options, hidesHistory ? EarlierTasks.of(tasks.services()) : Set.of());
             // Warn about quarantines in every output format, because the cluster is not reconciling the listed tasks.
             ServiceState.quarantines(tasks.services())
                     .forEach(quarantine -> context.printNotice("WARNING: " + quarantine.explanation()));
-            if (output instanceof Output.Table(var template) && template.isEmpty() && !quiet.quiet) {
+            if (isDefaultTable) {
                 TaskRows.warnings(tasks, resolvedFilters, options)
                         .forEach(warning -> context.printNotice("WARNING: " + warning.names() + ": " + warning.text()));
                 OutOfSyncNodes.warnings(tasks.nodes()).forEach(context::printNotice);

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Rows of {@code stackctl ps}, grouped by slot with the newest task first. */
@@ -95,8 +96,10 @@ public final class TaskRows {
         return filters;
     }
 
-    public static List<Value.Struct> of(Responses.Tasks response, Filters filters, Options options) {
-        return new TaskRows(response, options).rows(filters);
+    /** {@code omitted} has the IDs of tasks that get no row. */
+    public static List<Value.Struct> of(
+            Responses.Tasks response, Filters filters, Options options, Set<String> omitted) {
+        return new TaskRows(response, options).rows(filters, omitted);
     }
 
     /**
@@ -140,10 +143,13 @@ public final class TaskRows {
         return warnings;
     }
 
-    private List<Value.Struct> rows(Filters filters) {
+    private List<Value.Struct> rows(Filters filters, Set<String> omitted) {
         var rows = new ArrayList<Value.Struct>();
         String previousName = "";
         for (NamedTask entry : tasks(filters)) {
+            if (omitted.contains(entry.task().id().value())) {
+                continue;
+            }
             boolean older = options.markHistory() && entry.name().equals(previousName);
             previousName = entry.name();
             rows.add(row(entry, (older ? HISTORY_PREFIX : "") + entry.name()));

@@ -98,7 +98,7 @@ final class ComposeFlags {
             Map.entry(
                     "ps",
                     List.of(
-                            new Row("-a --all --orphans", UNNECESSARY),
+                            new Row("--orphans", UNNECESSARY),
                             new Row("--services", (advice, _, _) -> listNames(advice, "services")),
                             new Row(
                                     "--status=",

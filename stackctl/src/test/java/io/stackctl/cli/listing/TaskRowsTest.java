@@ -67,7 +67,8 @@ class TaskRowsTest {
         return TaskRows.of(
                         new Responses.Tasks(List.of(service), Map.of(), List.of(node), List.of(), Set.of()),
                         TaskRows.filters(List.of()),
-                        new TaskRows.Options(false, false, true, false, NOW))
+                        new TaskRows.Options(false, false, true, false, NOW),
+                        Set.of())
                 .toString();
     }
 }

@@ -139,7 +139,7 @@ final class EarlyHealthChecks {
 
     /**
      * The sets of ports of which any one, once it is completely open, shows that the program has started. Exposed ports count only for
-     * an uploaded image, because a third party's image may open them for its initialization.
+     * an uploaded image, which is usually the user's own build: a registry's image may open them for its initialization.
      */
     private static List<List<Integer>> expectedPorts(TaskAssignment task, HealthProbe probe) {
         boolean isUploaded =

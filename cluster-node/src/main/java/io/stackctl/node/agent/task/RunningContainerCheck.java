@@ -150,7 +150,7 @@ final class RunningContainerCheck {
         };
     }
 
-    /** The predecessor stops soon after this task runs, and Traefik must route to this one by then. */
+    /** A predecessor stops soon after this task runs, and Traefik must route to this one by then. */
     private Duration remainingProxyDelay(TaskAssignment task, ContainerState container) {
         if (!isStarting()
                 || task.predecessorPorts().isEmpty()

@@ -70,12 +70,20 @@ record TrainingDirectory(Path path) implements AutoCloseable {
     /** The whole environment of the CLI. {@code programs} is the search path for the launcher's tools. */
     Map<String, String> environment(String programs) {
         return Map.of(
-                "PATH", path.resolve("bin") + ":" + programs,
-                "HOME", path.toString(),
-                "XDG_RUNTIME_DIR", path.toString(),
-                "DOCKER_CONFIG", path.resolve("docker").toString(),
-                "STACKCTL_CONFIG", path.resolve("config").toString(),
-                "STACKCTL_HOST", "unix://" + socket());
+                "PATH",
+                path.resolve("bin") + ":" + programs,
+                "HOME",
+                path.toString(),
+                "XDG_RUNTIME_DIR",
+                path.toString(),
+                "DOCKER_CONFIG",
+                path.resolve("docker").toString(),
+                "DOCKER_HOST",
+                "unix://" + path.resolve("no-engine.sock"),
+                "STACKCTL_CONFIG",
+                path.resolve("config").toString(),
+                "STACKCTL_HOST",
+                "unix://" + socket());
     }
 
     private static Path copyResource(String name, Path directory) throws IOException {

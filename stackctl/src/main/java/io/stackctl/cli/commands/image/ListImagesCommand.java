@@ -1,9 +1,11 @@
 package io.stackctl.cli.commands.image;
 
+import io.stackctl.cli.client.state.ImageState;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.ExitCode;
 import io.stackctl.cli.framework.FilterOption;
 import io.stackctl.cli.framework.ListOptions;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -37,7 +39,9 @@ public final class ListImagesCommand implements Callable<Integer> {
         var filters = ImageRows.filters(filter.flags);
         var listing = list.listing(ImageRows.LAYOUT);
         try (var client = context.connect()) {
-            context.print(listing.print(ImageRows.of(client.images().list(), filters)));
+            List<ImageState> images = client.images().list();
+            context.print(listing.print(
+                    list.isDefault() ? ImageRows.ofBuilds(images, filters) : ImageRows.of(images, filters)));
         }
         return ExitCode.SUCCESS.number();
     }

@@ -31,7 +31,7 @@ public final class ListNodeTasksCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        var printer = options.printer(context);
+        var printer = options.printer(context, TaskListOptions.History.SHOWN);
         try (var client = context.connect()) {
             var lookup = NodeNames.of(client.nodes(), names.isEmpty() ? List.of("self") : names);
             if (!lookup.found().isEmpty()) {

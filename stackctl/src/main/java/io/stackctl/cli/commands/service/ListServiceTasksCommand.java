@@ -31,7 +31,7 @@ public final class ListServiceTasksCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        var printer = options.printer(context);
+        var printer = options.printer(context, TaskListOptions.History.SHOWN);
         try (var client = context.connect()) {
             var tasks = client.tasks(Optional.empty(), services);
             context.print(printer.print(client, tasks));

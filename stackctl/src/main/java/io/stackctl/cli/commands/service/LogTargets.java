@@ -3,12 +3,15 @@ package io.stackctl.cli.commands.service;
 import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.framework.CommandException;
+import io.stackctl.cli.listing.EarlierTasks;
 import io.stackctl.cluster.Task;
 import io.stackctl.diagnostic.Suggestion;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** What the arguments of {@code logs} refer to: a whole stack or, if {@code stack} is empty, services and tasks. */
 record LogTargets(String stack, List<String> servicesOrTasks) {
@@ -29,6 +32,15 @@ record LogTargets(String stack, List<String> servicesOrTasks) {
             }
         }
         return new LogTargets("", List.copyOf(all));
+    }
+
+    /** The IDs of the {@link EarlierTasks} of the stack or the services. Tasks that were named are never among them. */
+    Set<String> earlierTasks(ClusterClient client) throws ClusterException, InterruptedException {
+        var earlier = new HashSet<>(EarlierTasks.of(
+                client.tasks(Optional.of(stack).filter(name -> !name.isEmpty()), servicesOrTasks)
+                        .services()));
+        earlier.removeIf(id -> servicesOrTasks.stream().anyMatch(id::startsWith));
+        return earlier;
     }
 
     /** A service takes precedence over a stack of the same name. An unknown name fails with a suggestion. */

@@ -18,6 +18,7 @@ import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -68,6 +69,11 @@ public final class LogsCommand implements Callable<Integer>, ProjectCommand {
             paramLabel = "LINES",
             description = "Number of lines to show from the end of the logs (default: all)")
     private String tail = "all";
+
+    @Option(
+            names = {"-a", "--all"},
+            description = "With --tail, also show the earlier tasks of a project")
+    private boolean all;
 
     @Option(
             names = {"-t", "--timestamps"},
@@ -127,9 +133,14 @@ public final class LogsCommand implements Callable<Integer>, ProjectCommand {
                     new Requests.Logs(targets.stack(), targets.servicesOrTasks(), follow, sinceTime, untilTime, lines);
             var prefixes =
                     new LogPrefixes(client, new LogPrefixes.Options(!noResolve, !noTruncation, !noTaskIds, timestamps));
+            Set<String> omitted = lines.isPresent() && !all && sinceTime.isEmpty() && untilTime.isEmpty()
+                    ? targets.earlierTasks(client)
+                    : Set.of();
             try (var feed = client.logs(request, this::warn)) {
                 for (var line = feed.next(); line.isPresent(); line = feed.next()) {
-                    print(line.get(), prefixes);
+                    if (!omitted.contains(line.get().taskId())) {
+                        print(line.get(), prefixes);
+                    }
                     if (context.terminal().out().checkError()) {
                         return ExitCode.SUCCESS.number();
                     }

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code stackctl ps}. */
@@ -33,6 +34,11 @@ public final class ListTasksCommand implements Callable<Integer>, ProjectCommand
 
     @Mixin
     private final TaskListOptions options = new TaskListOptions();
+
+    @Option(
+            names = {"-a", "--all"},
+            description = "Also show the earlier tasks of a project")
+    private boolean all;
 
     private boolean fromProject;
 
@@ -57,7 +63,7 @@ public final class ListTasksCommand implements Callable<Integer>, ProjectCommand
     @Override
     public Integer call() throws Exception {
         StackNames.check(stack);
-        var printer = options.printer(context);
+        var printer = options.printer(context, all ? TaskListOptions.History.SHOWN : TaskListOptions.History.HIDDEN);
         try (var client = context.connect()) {
             var tasks = client.tasks(Optional.of(stack), List.of());
             if (tasks.services().isEmpty() && fromProject) {

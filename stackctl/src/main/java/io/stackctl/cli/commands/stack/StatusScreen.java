@@ -260,7 +260,7 @@ record StatusScreen(
             case STOPPED -> steps.add(new NextStep("Start it with", "stackctl start " + stack.name()));
             case FAILED, DEGRADED -> {
                 if (release.next().isEmpty() && !hasRemedyForStack()) {
-                    steps.add(new NextStep("Show the tasks with", "stackctl ps --no-trunc " + stack.name()));
+                    steps.add(new NextStep("Show the tasks with", "stackctl ps --no-trunc --all " + stack.name()));
                 }
             }
             case CANARY, PAUSED, ROLLED_BACK, QUARANTINED, CONVERGED -> {}
