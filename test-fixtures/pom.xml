@@ -38,7 +38,7 @@
     <it.pairs.skip>${it.engines.skip}</it.pairs.skip>
     <it.options/>
     <!-- The reconciler has no hot spot, but many calls with several targets. So the compiler inlines less deeply, and also inlines targets that are merely the most frequent. -->
-    <it.simulation>-XX:MaxInlineLevel=9 -XX:FreqInlineSize=75 -XX:InlineSmallCode=1000 -XX:TypeProfileWidth=4 -XX:TypeProfileMajorReceiverPercent=25 -XX:+UseCompactObjectHeaders</it.simulation>
+    <it.simulation>-XX:MaxInlineLevel=9 -XX:FreqInlineSize=75 -XX:InlineSmallCode=1000 -XX:TypeProfileWidth=4 -XX:TypeProfileMajorReceiverPercent=25 -XX:+UseCompactObjectHeaders -Djunit.jupiter.testclass.order.default=org.junit.jupiter.api.ClassOrderer$OrderAnnotation</it.simulation>
     <it.threads>2</it.threads>
     <it.concurrent>-XX:TieredStopAtLevel=1 -Djunit.jupiter.execution.parallel.enabled=true -Djunit.jupiter.execution.parallel.mode.default=concurrent -Djunit.jupiter.execution.parallel.config.strategy=fixed -Djunit.jupiter.execution.parallel.config.fixed.parallelism=${it.threads} -Djunit.jupiter.execution.parallel.config.fixed.max-pool-size=${it.threads}</it.concurrent>
     <!-- The daemons of a test are too short-lived to gain from the optimizing compiler. They share the cores, so a manager can be

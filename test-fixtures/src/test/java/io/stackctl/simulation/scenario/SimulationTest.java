@@ -10,6 +10,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Timeout;
  */
 @Tag("simulation")
 @Tag("seeded")
+@Order(1) // It is the longest class, and its code is compiled worse after the others have run.
 @Timeout(value = 4, unit = TimeUnit.HOURS)
 class SimulationTest {
     private static final int SEEDS = 20_000;
