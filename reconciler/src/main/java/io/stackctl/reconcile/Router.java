@@ -143,7 +143,7 @@ final class Router implements Stage {
         }
     }
 
-    /** By default, no time is spent on a task that has no listeners, or whose clients are being removed with it. */
+    /** By default, no time is spent on a task that has no listeners, or whose whole stack is being removed. */
     private static Duration drainTime(TickDraft draft, Service service, SlotTasks slotTasks, Task task) {
         ServiceSpec spec = draft.spec(service);
         if (spec.timings().drain().equals(Defaults.DRAIN)
