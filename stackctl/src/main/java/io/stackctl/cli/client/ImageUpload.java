@@ -114,8 +114,9 @@ final class ImageUpload {
             source.prepare(missing.stream().map(BlobMessage::getDigest).toList());
         }
         for (var blob : missing) {
-            send(blob.getDigest(), blob.getSize());
+            // The manager may store the blob although the call fails, and then does not list it again.
             sent.add(blob.getDigest());
+            send(blob.getDigest(), blob.getSize());
         }
     }
 
