@@ -179,16 +179,25 @@ public record Status(
 
     /** The approximate serialized length. */
     public int characters() {
-        return message().length()
+        int characters = message().length()
                 + error().map(String::length).orElse(0)
                 + health.failedCheck().map(String::length).orElse(0)
-                + hostPorts.size() * HOST_PORT_LENGTH
-                + warnings().stream().mapToInt(String::length).sum()
-                + unwritten.keySet().stream().mapToInt(String::length).sum()
-                + Stream.concat(anonymousVolumes.entrySet().stream(), writtenStorage.entrySet().stream())
-                        .mapToInt(volume ->
-                                volume.getKey().length() + volume.getValue().length())
-                        .sum();
+                + hostPorts.size() * HOST_PORT_LENGTH;
+        for (String warning : warnings()) {
+            characters += warning.length();
+        }
+        for (String path : unwritten.keySet()) {
+            characters += path.length();
+        }
+        return characters + characters(anonymousVolumes) + characters(writtenStorage);
+    }
+
+    private static int characters(Map<String, String> volumes) {
+        int characters = 0;
+        for (var volume : volumes.entrySet()) {
+            characters += volume.getKey().length() + volume.getValue().length();
+        }
+        return characters;
     }
 
     /**

@@ -354,29 +354,32 @@ public final class Table<K extends Comparable<K>, V> implements Iterable<V> {
 
     /** Iterates in key order, using a stack of the rows whose right subtree is still unvisited. */
     private static final class Rows<K, V> implements Iterator<V> {
-        private final List<Row<K, V>> stack = new ArrayList<>();
+        private final Row<K, V>[] stack;
+        private int depth;
 
+        @SuppressWarnings("unchecked") // The array holds only rows of this table.
         Rows(@Nullable Row<K, V> root) {
+            stack = (Row<K, V>[]) new Row<?, ?>[height(root)];
             push(root);
         }
 
         private void push(@Nullable Row<K, V> from) {
             for (var row = from; row != null; row = row.left) {
-                stack.add(row);
+                stack[depth++] = row;
             }
         }
 
         @Override
         public boolean hasNext() {
-            return !stack.isEmpty();
+            return depth > 0;
         }
 
         @Override
         public V next() {
-            if (stack.isEmpty()) {
+            if (depth == 0) {
                 throw new NoSuchElementException();
             }
-            var row = stack.removeLast();
+            var row = stack[--depth];
             push(row.right);
             return row.value;
         }

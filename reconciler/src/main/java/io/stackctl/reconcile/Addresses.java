@@ -54,10 +54,12 @@ final class Addresses {
 
     private static Optional<TaskAddress> addressOn(TickDraft draft, Task task, NetworkAttachment attachment) {
         var network = draft.networks().find(attachment.network());
-        return task.addresses().stream()
-                .filter(taskAddress -> network.map(found -> found.id().equals(taskAddress.network()))
-                        .orElse(false))
-                .findFirst();
+        for (var taskAddress : task.addresses()) {
+            if (network.isPresent() && network.get().id().equals(taskAddress.network())) {
+                return Optional.of(taskAddress);
+            }
+        }
+        return Optional.empty();
     }
 
     /** Allocates the task's missing addresses, on all networks or on none. */

@@ -45,7 +45,7 @@ final class Handover {
             return next.awaitsNextRun(draft.now())
                     || (!next.status().unhealthy()
                             && next.serving() instanceof Serving.InRotation(var since)
-                            && since.compareTo(draft.appliedEverywhere(service)) <= 0);
+                            && draft.isAppliedEverywhere(service, since));
         }
         if (draft.now().isBefore(next.notBefore())) {
             draft.wakeAt(service, next.notBefore());

@@ -25,11 +25,11 @@ final class Ports {
 
     static void allocate(TickDraft draft, Service service) {
         var spec = draft.spec(service).ports();
-        if (spec.equals(service.ports()) && spec.stream().noneMatch(Ports::needsNumber)) {
+        if (spec.equals(service.ports()) && !needNumbers(spec)) {
             return;
         }
         var kept = keepAssigned(spec, service.ports());
-        if (kept.stream().anyMatch(Ports::needsNumber)) {
+        if (needNumbers(kept)) {
             assignNumbers(kept, usedPorts(draft, service));
         }
         if (!kept.equals(service.ports())) {
@@ -39,10 +39,19 @@ final class Ports {
 
     /** The reason that the service's tasks wait for a published port, or empty if they do not. */
     static Optional<String> waitReason(Service service) {
-        return service.ports().stream().anyMatch(Ports::needsNumber)
+        return needNumbers(service.ports())
                 ? Optional.of("no free published port (" + Limits.DYNAMIC_PORT_FIRST + "-" + Limits.DYNAMIC_PORT_LAST
                         + " are all in use)")
                 : Optional.empty();
+    }
+
+    private static boolean needNumbers(List<PortSpec> ports) {
+        for (PortSpec port : ports) {
+            if (needsNumber(port)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Whether the cluster has yet to assign the port number. In host mode, the engine assigns it. */
@@ -54,7 +63,7 @@ final class Ports {
      * Returns the spec's ports, reusing any published port number that was already assigned to the same target port.
      */
     private static List<PortSpec> keepAssigned(List<PortSpec> spec, List<PortSpec> before) {
-        if (spec.stream().noneMatch(Ports::needsNumber)) {
+        if (!needNumbers(spec)) {
             return spec;
         }
         var assigned = new ArrayList<>(before);

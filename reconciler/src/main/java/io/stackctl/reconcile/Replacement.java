@@ -93,16 +93,16 @@ final class Replacement {
      * storage of the stopped tasks is available again.
      */
     static void suspend(TickDraft draft, Service service, SlotTasks slotTasks, Predicate<Task> selected) {
-        var staying = slotTasks.occupants();
         var changes = new ArrayList<Change>();
-        for (var task : staying) {
-            if (task.alive() && selected.test(task)) {
+        for (var task : slotTasks.tasks()) {
+            if (task.occupiesSlot() && task.alive() && selected.test(task)) {
                 changes.add(new Change.PutTask(TaskShutdown.begin(draft, task, Desired.SHUTDOWN)));
             }
         }
         if (changes.isEmpty()) {
             return;
         }
+        var staying = slotTasks.occupants();
         if (changes.size() == staying.size()) {
             var last = staying.getLast();
             changes.add(new Change.PutTask(TaskFactory.nextAttempt(

@@ -41,8 +41,7 @@ final class Router implements Stage {
             case Serving.Leaving(var since, var deadline, var end) -> {
                 if (unreachable(draft, task)) {
                     draft.put(TaskShutdown.markOutOfService(task, end));
-                } else if (since.compareTo(draft.appliedEverywhere(service)) <= 0
-                        || hasPassed(draft, service, deadline)) {
+                } else if (draft.isAppliedEverywhere(service, since) || hasPassed(draft, service, deadline)) {
                     drain(draft, service, slotTasks, task, end);
                 }
             }

@@ -255,7 +255,7 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
         return task.alive()
                 && !task.status().unhealthy()
                 && task.serving() instanceof Serving.InRotation(var since)
-                && since.compareTo(draft.appliedEverywhere(service)) <= 0;
+                && draft.isAppliedEverywhere(service, since);
     }
 
     /**

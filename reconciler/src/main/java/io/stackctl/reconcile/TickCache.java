@@ -35,7 +35,7 @@ import java.util.function.Function;
  * are the same objects. Its inputs are the service, its tasks, their nodes (all nodes for a global service), the
  * settings, its stack and, if it depends on them, the volumes, the nodes' applied revisions and the time.
  * A stored spec is modified in place only in a tick that examines its service. A service that waits for anything else,
- * such as capacity, is examined in every tick. Comparing by identity is safe: at worst, an equal but distinct object is
+ * such as capacity, is examined in every tick that does not repeat a QuietTick. Comparing by identity is safe: at worst, an equal but distinct object is
  * examined again. Services and their tasks are both in ID order and are iterated together, so a tick over 10,000 idle
  * services needs no lookups.
  */
@@ -44,22 +44,23 @@ import java.util.function.Function;
  * same result, only more slowly. Each new leader starts with an empty cache. Not thread-safe.
  */
 public final class TickCache {
-    /**
-     * A service that needed no changes. {@code applied} is empty if the service does not depend on the nodes' applied
-     * revisions.
-     */
+    /** A service that needed no changes, and needs none while the slowest node's revision is in {@code applied}. */
     private record IdleService(
-            Service service, Table<TaskId, Task> tasks, Optional<Instant> wakeAt, Optional<Revision> applied) {}
+            Service service, Table<TaskId, Task> tasks, Optional<Instant> wakeAt, AppliedRange applied) {}
 
     /**
      * The combined wake-up conditions of all idle services, so that a tick after a write that concerns no service need
      * not iterate over them.
      */
-    private record AllIdle(Optional<Instant> wakeAt, Optional<Revision> applied) {}
+    private record AllIdle(Optional<Instant> wakeAt, AppliedRange applied) {}
 
     private List<IdleService> idle = List.of();
     /** Present while every service of {@link #lastExaminedState} is idle. */
     private Optional<AllIdle> allIdle = Optional.empty();
+
+    private Optional<QuietTick> quiet = Optional.empty();
+    /** Whether the current tick leaves no work to a later batch. */
+    private boolean examinesAllWork;
 
     private Optional<ClusterState> lastExaminedState = Optional.empty();
     private Optional<ClusterState> lastSweptState = Optional.empty();
@@ -92,11 +93,16 @@ public final class TickCache {
 
     /** Returns the work for this tick, without that of skipped workloads. */
     TickWork workFor(ClusterState state, Observed observed) {
+        if (quiet.isPresent() && quiet.get().repeats(state, observed)) {
+            return new TickWork(List.of(), false, quiet.get().wakeAt(), staleGateways);
+        }
+        quiet = Optional.empty();
         boolean first = lastExaminedState.isEmpty();
         var work = allWork(state, observed).without(observed.skipped(), state);
         knownNodes.forEachChange(state.nodes(), (_, _) -> {}, _ -> staleGateways = true);
         knownNodes = state.nodes();
         var batch = first || batches.isEmpty() ? work : batches.get().next(work, state, observed);
+        examinesAllWork = batch.dirtyServices().size() == work.dirtyServices().size();
         return new TickWork(batch.dirtyServices(), batch.sweeps(), batch.wakeAt(), staleGateways);
     }
 
@@ -137,7 +143,7 @@ public final class TickCache {
         allIdle = Optional.empty();
         if (!sameInputs) {
             idle = List.of();
-            return new TickWork(state.services().keys().toList(), sweeps, Optional.empty());
+            return new TickWork(state.services().keys().toList(), sweeps, clusterWakeAt);
         }
         var applied = NodeSyncProgress.of(state, observed).applied();
         var changedStacks = changedStacks(lastExaminedState.orElseThrow(), state);
@@ -146,7 +152,7 @@ public final class TickCache {
         var dirtyServices = new ArrayList<ServiceId>();
         var stillIdleServices = new ArrayList<IdleService>(idle.size());
         var wakeAt = Optional.<Instant>empty();
-        boolean dependsOnNodeSync = false;
+        AppliedRange range = AppliedRange.ANY;
         var tasks = new TasksInOrder(state);
         int next = 0;
         for (var service : state.services()) {
@@ -161,7 +167,7 @@ public final class TickCache {
                     && !dependsOnAny(changedNodes, state, service, serviceTasks)) {
                 stillIdleServices.add(idle.get(next));
                 wakeAt = WakeConditions.earliest(wakeAt, idle.get(next).wakeAt());
-                dependsOnNodeSync |= idle.get(next).applied().isPresent();
+                range = range.intersection(idle.get(next).applied());
             } else {
                 dirtyServices.add(service.id());
             }
@@ -169,7 +175,7 @@ public final class TickCache {
         idle = stillIdleServices;
         lastExaminedState = Optional.of(state);
         if (dirtyServices.isEmpty()) {
-            allIdle = Optional.of(new AllIdle(wakeAt, dependsOnNodeSync ? Optional.of(applied) : Optional.empty()));
+            allIdle = Optional.of(new AllIdle(wakeAt, range));
         }
         return new TickWork(dirtyServices, sweeps, WakeConditions.earliest(clusterWakeAt, wakeAt));
     }
@@ -183,10 +189,9 @@ public final class TickCache {
                 && before.stacks() == state.stacks()
                 && before.volumes() == state.volumes()
                 && all.wakeAt().map(observed.now()::isBefore).orElse(true)
-                && all.applied()
-                        .map(known -> known.equals(
-                                NodeSyncProgress.of(state, observed).applied()))
-                        .orElse(true);
+                && (all.applied().equals(AppliedRange.ANY)
+                        || all.applied()
+                                .contains(NodeSyncProgress.of(state, observed).applied()));
     }
 
     private static Set<NodeId> changedNodes(ClusterState before, ClusterState after) {
@@ -225,7 +230,7 @@ public final class TickCache {
         return idle.service() == service
                 && idle.tasks() == tasks
                 && idle.wakeAt().map(now::isBefore).orElse(true)
-                && idle.applied().map(applied::equals).orElse(true);
+                && idle.applied().contains(applied);
     }
 
     private static boolean sameClusterInputs(ClusterState before, ClusterState after) {
@@ -313,18 +318,31 @@ public final class TickCache {
         var updated = new ArrayList<>(idle);
         for (var id : work.dirtyServices()) {
             if (!draft.touched(id) && !draft.wakeConditions().staysAwake(id)) {
-                var applied = draft.wakeConditions().dependsOnNodeSync(id)
-                        ? Optional.of(draft.appliedRevision())
-                        : Optional.<Revision>empty();
+
                 updated.add(new IdleService(
                         state.services().get(id).orElseThrow(),
                         state.tasks().of(id),
                         draft.wakeConditions().serviceTimer(id),
-                        applied));
+                        draft.wakeConditions().slowestNode(id)));
             }
         }
         updated.sort(Comparator.comparing(entry -> entry.service().id()));
         idle = updated;
+        quiet = asQuietTick(state, work, draft);
+    }
+
+    @SuppressWarnings("ReferenceEquality") // A draft without writes keeps its state object.
+    private Optional<QuietTick> asQuietTick(ClusterState state, TickWork work, TickDraft draft) {
+        WakeConditions conditions = draft.wakeConditions();
+        if (draft.state() != state || !examinesAllWork || conditions.dependsOnContact()) {
+            return Optional.empty();
+        }
+        AppliedRange slowestNode = conditions.slowestNode();
+        for (IdleService service : idle) {
+            slowestNode = slowestNode.intersection(service.applied());
+        }
+        Optional<Instant> wakeAt = WakeConditions.earliest(work.wakeAt(), conditions.earliestTimer());
+        return Optional.of(new QuietTick(state, draft.observed(), wakeAt, slowestNode, conditions.nodes()));
     }
 
     /** Looks up the task tables of services, which must be requested in ID order. */

@@ -81,6 +81,10 @@ final class TickDraft {
         return before;
     }
 
+    Observed observed() {
+        return observed;
+    }
+
     Instant now() {
         return observed.now();
     }
@@ -230,10 +234,12 @@ final class TickDraft {
 
     /** The time of this leader's last contact with the node, or of its election if there has been none. */
     Instant lastContact(NodeId node) {
+        wakeConditions.wakeOnContact();
         return observed.lastContact(node);
     }
 
     boolean isConnected(NodeId node) {
+        wakeConditions.wakeOnContact();
         var observation = observed.nodes().get(node);
         return observation != null && observation.connected();
     }
@@ -254,12 +260,13 @@ final class TickDraft {
     }
 
     /**
-     * The newest revision applied by every node that is neither down nor out of sync. Calling this also makes the
-     * reconciler examine the service again when that revision changes.
+     * Whether every node that is neither down nor out of sync has applied the revision. The reconciler examines the
+     * service again when the answer changes.
      */
-    Revision appliedEverywhere(Service service) {
-        wakeConditions.wakeOnNodeSync(service.id());
-        return appliedRevision();
+    boolean isAppliedEverywhere(Service service, Revision revision) {
+        boolean applied = revision.compareTo(appliedRevision()) <= 0;
+        wakeConditions.wakeOutside(service.id(), AppliedRange.of(revision, applied));
+        return applied;
     }
 
     /**
@@ -267,16 +274,24 @@ final class TickDraft {
      * waited for.
      */
     boolean hasApplied(NodeId node, Revision revision) {
+        if (isLost(Optional.of(node))) {
+            return true;
+        }
         var observation = observed.nodes().get(node);
-        return isLost(Optional.of(node))
-                || (observation != null && observation.applied().compareTo(revision) >= 0);
+        if (observation == null) {
+            wakeConditions.wakeOnContact();
+            return false;
+        }
+        boolean applied = observation.applied().compareTo(revision) >= 0;
+        wakeConditions.wakeOutside(node, AppliedRange.of(revision, applied));
+        return applied;
     }
 
     boolean outOfSync(NodeId node) {
         return before.nodes().get(node).filter(Node::isOutOfSync).isPresent();
     }
 
-    Revision appliedRevision() {
+    private Revision appliedRevision() {
         if (applied.isEmpty()) {
             applied = Optional.of(NodeSyncProgress.of(before, observed).applied());
         }

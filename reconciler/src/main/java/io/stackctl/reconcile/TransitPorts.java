@@ -35,7 +35,8 @@ final class TransitPorts {
      * long as the service publishes the port.
      */
     void allocate(Service service) {
-        if (draft.reachedChangeLimit()) {
+        if (draft.reachedChangeLimit()
+                || (service.ports().isEmpty() && service.transit().isEmpty())) {
             return;
         }
         var kept = new ArrayList<TransitPort>();

@@ -5,6 +5,7 @@ import io.stackctl.cluster.Limits;
 import io.stackctl.cluster.Network;
 import io.stackctl.cluster.NetworkId;
 import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.Service;
 import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.SpecVersion;
@@ -34,13 +35,19 @@ final class UnreferencedObjects {
         var kept = new TreeMap<ServiceId, SortedSet<SpecKey>>();
         draft.state().specs().forEach((key, _) -> {
             if (draft.examines(key.service())
+                    && !isCurrentOrPrevious(draft, key)
                     && !kept.computeIfAbsent(key.service(), id -> inUse(draft, id))
                             .contains(key)) {
                 unused.add(key);
             }
         });
-        List<ServiceId> deleted =
-                draft.state().formerVirtualIps().keys().filter(draft::examines).toList();
+        List<ServiceId> deleted = draft.state().formerVirtualIps().isEmpty()
+                ? List.of()
+                : draft.state()
+                        .formerVirtualIps()
+                        .keys()
+                        .filter(draft::examines)
+                        .toList();
         if (unused.isEmpty() && deleted.isEmpty()) {
             return;
         }
@@ -58,11 +65,17 @@ final class UnreferencedObjects {
         }
     }
 
+    private static boolean isCurrentOrPrevious(TickDraft draft, SpecKey key) {
+        Service service = draft.state().services().get(key.service()).orElse(null);
+        return service != null
+                && (key.version().equals(service.version())
+                        || key.version().equals(service.previous().orElse(null)));
+    }
+
+    /** The specs that the service's tasks need. */
     private static SortedSet<SpecKey> inUse(TickDraft draft, ServiceId id) {
         var keys = new TreeSet<SpecKey>();
         draft.state().services().get(id).ifPresent(service -> {
-            keys.add(service.spec());
-            service.previous().ifPresent(version -> keys.add(new SpecKey(id, version)));
             if (!service.ports().isEmpty()) {
                 var targets = new TargetPorts(draft.state(), service);
                 draft.state()

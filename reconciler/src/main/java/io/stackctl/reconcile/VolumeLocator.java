@@ -15,6 +15,7 @@ import io.stackctl.spec.RunOnce;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.storage.SharedStorage;
 import io.stackctl.volume.VolumeMount;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -33,13 +34,17 @@ final class VolumeLocator implements Stage {
         if (draft.sweeps()) {
             dropLocationsOfSharedStorage(draft);
         }
-        var services = draft.services().stream()
-                .filter(service -> !service.removing() && VolumeMount.any(draft.spec(service)))
-                // Skip pre-deploy and `stackctl run` tasks: they are placed where their service's data is assumed to
-                // be, so their node is no evidence of the data's location.
-                .filter(service -> RunOnce.source(draft.spec(service)).isEmpty())
-                .sorted(Comparator.comparing(service -> VolumeMount.isOneOff(draft.spec(service))))
-                .toList();
+        var services = new ArrayList<Service>();
+        for (var service : draft.services()) {
+            // Skip pre-deploy and `stackctl run` tasks: they are placed where their service's data is assumed to
+            // be, so their node is no evidence of the data's location.
+            if (!service.removing()
+                    && VolumeMount.any(draft.spec(service))
+                    && RunOnce.source(draft.spec(service)).isEmpty()) {
+                services.add(service);
+            }
+        }
+        services.sort(Comparator.comparing(service -> VolumeMount.isOneOff(draft.spec(service))));
         for (var service : services) {
             var tasksBySlot = draft.slotIndex(service).tasksBySlot();
             if (VolumeMount.isOneOff(draft.spec(service))) {

@@ -1,8 +1,10 @@
 package io.stackctl.reconcile;
 
+import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.ServiceId;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -11,9 +13,11 @@ import java.util.TreeSet;
  */
 final class WakeConditions {
     private final TreeMap<ServiceId, Instant> byService = new TreeMap<>();
-    private final TreeSet<ServiceId> wakeOnNodeSync = new TreeSet<>();
+    private final TreeMap<ServiceId, AppliedRange> slowestNode = new TreeMap<>();
+    private final TreeMap<NodeId, AppliedRange> nodes = new TreeMap<>();
     private final TreeSet<ServiceId> everyTick = new TreeSet<>();
     private Optional<Instant> cluster = Optional.empty();
+    private boolean dependsOnContact;
 
     void wakeAt(ServiceId service, Instant when) {
         byService.merge(service, when, WakeConditions::earlier);
@@ -23,8 +27,19 @@ final class WakeConditions {
         cluster = earliest(cluster, Optional.of(when));
     }
 
-    void wakeOnNodeSync(ServiceId service) {
-        wakeOnNodeSync.add(service);
+    /** The service needs attention once the revision that all nodes have applied leaves the range. */
+    void wakeOutside(ServiceId service, AppliedRange range) {
+        slowestNode.merge(service, range, AppliedRange::intersection);
+    }
+
+    /** The tick's result may change once the revision that the node has applied leaves the range. */
+    void wakeOutside(NodeId node, AppliedRange range) {
+        nodes.merge(node, range, AppliedRange::intersection);
+    }
+
+    /** The tick's result may change with any message from a node, or with the lack of one. */
+    void wakeOnContact() {
+        dependsOnContact = true;
     }
 
     void keepAwake(ServiceId service) {
@@ -35,8 +50,21 @@ final class WakeConditions {
         return Optional.ofNullable(byService.get(service));
     }
 
-    boolean dependsOnNodeSync(ServiceId service) {
-        return wakeOnNodeSync.contains(service);
+    AppliedRange slowestNode(ServiceId service) {
+        return slowestNode.getOrDefault(service, AppliedRange.ANY);
+    }
+
+    /** The range of all examined services. */
+    AppliedRange slowestNode() {
+        return slowestNode.values().stream().reduce(AppliedRange.ANY, AppliedRange::intersection);
+    }
+
+    SortedMap<NodeId, AppliedRange> nodes() {
+        return nodes;
+    }
+
+    boolean dependsOnContact() {
+        return dependsOnContact;
     }
 
     boolean staysAwake(ServiceId service) {

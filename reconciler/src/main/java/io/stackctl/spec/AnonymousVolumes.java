@@ -186,6 +186,10 @@ public final class AnonymousVolumes {
      * exactly that path. A mount of a parent directory does not count.
      */
     public static SortedSet<String> unmountedImagePaths(ServiceSpec spec, Collection<String> imagePaths) {
+        var paths = new TreeSet<String>();
+        if (imagePaths.isEmpty()) {
+            return paths;
+        }
         var container = spec.container();
         var targets = Stream.concat(
                         container.mounts().stream().map(MountSpec::target),
@@ -193,7 +197,6 @@ public final class AnonymousVolumes {
                                 .map(FileReference::target))
                 .map(AnonymousVolumes::normalizePath)
                 .toList();
-        var paths = new TreeSet<String>();
         // A target with a placeholder might cover any path.
         if (targets.stream().noneMatch(target -> target.contains("{{"))) {
             imagePaths.stream()
@@ -246,6 +249,9 @@ public final class AnonymousVolumes {
 
     /** Returns the path as the engine reports it. */
     public static String normalizePath(String path) {
+        if (path.startsWith("/") && !path.endsWith("/") && !path.contains("//") && !path.contains("/.")) {
+            return path;
+        }
         var parts = new ArrayList<String>();
         for (var part : path.split("/", -1)) {
             if (part.equals("..") && !parts.isEmpty()) {

@@ -16,6 +16,9 @@ public final class Immutable {
     private Immutable() {}
 
     public static <K extends Comparable<K>, V> SortedMap<K, V> sorted(Map<K, V> map) {
+        if (map.isEmpty()) {
+            return emptyMap();
+        }
         return Collections.unmodifiableSortedMap(new TreeMap<>(map));
     }
 

@@ -54,6 +54,26 @@ class LargeClusterWorkTest {
     }
 
     @Test
+    void aServiceThatWaitsForRoomIsNotExaminedAgainInTheSameState() {
+        var spec = SpecBuilder.service("waiting").replicas(2).build();
+        var cluster = new LargeCluster(1, 1, 1, 1, 0).state();
+        var node = cluster.nodes().get(LargeCluster.nodeId(0)).orElseThrow();
+        var waiting = cluster.with(List.of(
+                new Change.PutNode(node.with(Node.Availability.PAUSE, Instant.EPOCH)),
+                new Change.PutSpec(new SpecKey(LargeCluster.serviceId(0), SpecVersion.FIRST), spec)));
+        var tickCache = new TickCache();
+        List<Change> changes = List.of();
+        do {
+            waiting = waiting.with(changes);
+            changes = Reconciler.tick(waiting, OBSERVED, () -> "id", tickCache).changes();
+        } while (!changes.isEmpty());
+
+        assertThat(tickCache.workFor(waiting, OBSERVED).dirtyServices()).isEmpty();
+        var withVolume = waiting.with(new Change.PutVolume(LocalVolume.named("data")));
+        assertThat(tickCache.workFor(withVolume, OBSERVED).dirtyServices()).isEqualTo(services(0));
+    }
+
+    @Test
     void aChangedVolumeWakesNoServiceWithoutMounts() {
         var tickCache = new TickCache();
         Reconciler.tick(state, OBSERVED, () -> "id", tickCache);

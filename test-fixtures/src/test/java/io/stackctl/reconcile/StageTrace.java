@@ -6,7 +6,7 @@ import java.util.List;
 
 /** Runs a reconciler tick and reports the effect of each stage. */
 public final class StageTrace {
-    /** Receives each stage's name and the state before and after it. */
+    /** Receives the name of each stage that wrote something, and the state before and after it. */
     @FunctionalInterface
     public interface Listener {
         void ran(String stage, ClusterState before, ClusterState after);
@@ -31,11 +31,14 @@ public final class StageTrace {
         return Reconciler.result(work, draft);
     }
 
+    @SuppressWarnings("ReferenceEquality") // A stage without writes keeps the state object.
     private static TickDraft run(TickDraft draft, Listener listener) {
         for (var stage : Reconciler.stages()) {
             var before = draft.state();
             stage.run(draft);
-            listener.ran(stage.getClass().getSimpleName(), before, draft.state());
+            if (draft.state() != before) {
+                listener.ran(stage.getClass().getSimpleName(), before, draft.state());
+            }
         }
         return draft;
     }

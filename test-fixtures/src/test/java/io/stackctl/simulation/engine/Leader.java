@@ -158,7 +158,8 @@ public final class Leader {
     }
 
     public String newId() {
-        return "o%05d".formatted(++lastId);
+        String number = Integer.toString(++lastId);
+        return "o" + "0".repeat(Math.max(0, 5 - number.length())) + number;
     }
 
     /** Sets the wall clock, which only schedules follow. */

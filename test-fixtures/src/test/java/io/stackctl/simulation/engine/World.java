@@ -68,7 +68,8 @@ public final class World {
     public ClusterState state =
             ClusterState.EMPTY.with(new Change.PutSettings(ClusterSettings.INITIAL.withFormat(LogFormat.HIGHEST)));
 
-    public long history = 17;
+    /** The changes of each transaction so far. */
+    public final List<List<Change>> history = new ArrayList<>();
     /** Whether the simulation is free of faults, so that the strict invariants apply. */
     public boolean calm;
 
@@ -174,7 +175,7 @@ public final class World {
         if (!(applied instanceof Applied.Ok(var next))) {
             throw new Violation("stale: " + applied);
         }
-        history = history * 31 + changes.hashCode();
+        history.add(List.copyOf(changes));
         state = next;
         nodeStates = nodeStates.map(before -> before.next(next, changes, ViewGuard.NONE));
         invariants.forEach(invariant -> invariant.committed(this, changes));

@@ -71,6 +71,7 @@ final class EnoughServing implements Invariant {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality") // Most agents have the current state, which saves a lookup.
     private static boolean serves(World world, Task task) {
         if (task.node().isEmpty()) {
             return false;
@@ -82,12 +83,10 @@ final class EnoughServing implements Invariant {
             return false;
         }
         for (var agent : world.agents.values()) {
-            boolean in = agent.view
-                    .tasks()
-                    .get(task.key())
-                    .filter(seen -> seen.serving() instanceof Serving.InRotation)
-                    .isPresent();
-            if (!in) {
+            Task seen = agent.view == world.state
+                    ? task
+                    : agent.view.tasks().get(task.key()).orElse(null);
+            if (seen == null || !(seen.serving() instanceof Serving.InRotation)) {
                 return false;
             }
         }
