@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Opens the Raft directory, the agent's state and the backup that each release wrote for the same cluster. */
-@Tag("slow")
+@Tag("store") // That process has the optimizing compiler, which derives the backups' keys much faster.
 class ReleasedDataTest {
     @TempDir
     private Path directory;

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs the reconciler on the state that each release stored, as the first leader after an upgrade does. */
-@Tag("slow")
+@Tag("store") // That process has the optimizing compiler, which derives the backups' keys much faster.
 class ReleasedTasksTest {
     private static final String SAMPLES = "io.stackctl.node.store.ReleasedSamples#names";
 
