@@ -41,9 +41,9 @@
     <it.simulation>-XX:MaxInlineLevel=9 -XX:FreqInlineSize=75 -XX:InlineSmallCode=1000 -XX:TypeProfileWidth=4 -XX:TypeProfileMajorReceiverPercent=25 -XX:+UseCompactObjectHeaders -Djunit.jupiter.testclass.order.default=org.junit.jupiter.api.ClassOrderer$OrderAnnotation</it.simulation>
     <it.threads>2</it.threads>
     <it.concurrent>-XX:TieredStopAtLevel=1 -Djunit.jupiter.execution.parallel.enabled=true -Djunit.jupiter.execution.parallel.mode.default=concurrent -Djunit.jupiter.execution.parallel.config.strategy=fixed -Djunit.jupiter.execution.parallel.config.fixed.parallelism=${it.threads} -Djunit.jupiter.execution.parallel.config.fixed.max-pool-size=${it.threads}</it.concurrent>
-    <!-- The daemons of a test are too short-lived to gain from the optimizing compiler. They share the cores, so a manager can be
-         without CPU for longer than the usual election timeout; this is the timeout of a cluster with 100 nodes. -->
-    <it.daemon.options>-XX:TieredStopAtLevel=1 -Dstackctl.election-millis=1200</it.daemon.options>
+    <!-- The daemons of a test are too short-lived to gain from the optimizing compiler, or from compiling what their cache has profiled.
+         They share the cores, so a manager can be without CPU for longer than the usual election timeout; this is the timeout of a cluster with 100 nodes. -->
+    <it.daemon.options>-XX:TieredStopAtLevel=1 -XX:-AOTReplayTraining -Dstackctl.election-millis=1200</it.daemon.options>
   </properties>
 
   <build>

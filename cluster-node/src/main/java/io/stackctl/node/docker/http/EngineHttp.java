@@ -3,6 +3,7 @@ package io.stackctl.node.docker.http;
 import com.github.dockerjava.transport.DockerHttpClient;
 import com.github.dockerjava.transport.DockerHttpClient.Request;
 import com.github.dockerjava.transport.DockerHttpClient.Response;
+import com.github.dockerjava.transport.SSLConfig;
 import com.github.dockerjava.zerodep.ZerodepDockerHttpClient;
 import io.stackctl.node.docker.ApiVersion;
 import io.stackctl.node.docker.EngineLimits;
@@ -22,6 +23,8 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.exc.JacksonIOException;
 import tools.jackson.databind.JsonNode;
@@ -72,9 +75,18 @@ public final class EngineHttp implements AutoCloseable {
         this.address = address.toString();
         this.client = new ZerodepDockerHttpClient.Builder()
                 .dockerHost(address)
+                .sslConfig(unusedTls(address))
                 .maxConnections(connections)
                 .connectionTimeout(EngineLimits.CONNECT_TIMEOUT)
                 .build();
+    }
+
+    /**
+     * Without a TLS context, the client loads the system's certificates, which delays the daemon's start. A Unix socket
+     * ignores the context, whereas TCP would switch to TLS.
+     */
+    private static @Nullable SSLConfig unusedTls(URI address) {
+        return "unix".equals(address.getScheme()) ? () -> SSLContext.getInstance("TLS") : null;
     }
 
     /** Returns a client with its own connections, for calls that must not starve this client's. The caller closes it. */
