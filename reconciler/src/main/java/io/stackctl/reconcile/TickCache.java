@@ -35,9 +35,9 @@ import java.util.function.Function;
  * are the same objects. Its inputs are the service, its tasks, their nodes (all nodes for a global service), the
  * settings, its stack and, if it depends on them, the volumes, the nodes' applied revisions and the time.
  * A stored spec is modified in place only in a tick that examines its service. A service that waits for anything else,
- * such as capacity, is examined in every tick that does not repeat a QuietTick. Comparing by identity is safe: at worst, an equal but distinct object is
- * examined again. Services and their tasks are both in ID order and are iterated together, so a tick over 10,000 idle
- * services needs no lookups.
+ * such as capacity, is examined in every tick that does not repeat a QuietTick. Comparing by identity is safe: at
+ * worst, an equal but distinct object is examined again. Services and their tasks are both in ID order and are
+ * iterated together, so a tick over 10,000 idle services needs no lookups.
  */
 /**
  * A cache that a leader keeps between ticks to skip unchanged services. It is not state: an empty cache leads to the
@@ -318,7 +318,6 @@ public final class TickCache {
         var updated = new ArrayList<>(idle);
         for (var id : work.dirtyServices()) {
             if (!draft.touched(id) && !draft.wakeConditions().staysAwake(id)) {
-
                 updated.add(new IdleService(
                         state.services().get(id).orElseThrow(),
                         state.tasks().of(id),

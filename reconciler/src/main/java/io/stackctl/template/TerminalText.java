@@ -139,4 +139,11 @@ public final class TerminalText {
         var digits = Integer.toHexString(c);
         out.append("\\u").append("0".repeat(4 - digits.length())).append(digits);
     }
+
+    /** Returns at most {@code length} characters, the last of which is an ellipsis if any are left out. */
+    public static String shorten(String text, int length) {
+        return text.codePointCount(0, text.length()) <= length
+                ? text
+                : text.substring(0, text.offsetByCodePoints(0, length - 1)) + "…";
+    }
 }
