@@ -73,6 +73,7 @@ public final class StackInput {
     private boolean prune;
 
     private boolean startsAll;
+    private boolean recordsSubject;
 
     /** Whether the command takes its stack's name from the project. */
     private boolean usesProjectName;
@@ -358,6 +359,11 @@ public final class StackInput {
         if (rememberedOf(stack).isEmpty() && connection.client().stack(stack).isEmpty()) {
             context.printNotice(TerminalText.singleLine(inputs.describeFirstDeploy(spec)));
         }
+        Optional<String> commit = GitRevision.of(Path.of(files.fileNames().getFirst()), context);
+        String recorded = recordsSubject && message.isEmpty() && commit.isPresent()
+                ? CommitSubject.of(commit.get(), directory, context.environment())
+                        .orElse("")
+                : message;
         var request = new Requests.Deploy(
                 spec,
                 secrets,
@@ -366,8 +372,8 @@ public final class StackInput {
                 resolve,
                 allowPending,
                 author(context),
-                selection.describe(message),
-                GitRevision.of(Path.of(files.fileNames().getFirst()), context),
+                selection.describe(recorded),
+                commit,
                 registryAuth ? RegistryCredentials.of(context, images(spec)) : new TreeMap<>(),
                 settings.renewing(renewAnonymousVolumes, forceRecreate)
                         .withStrictImages(strictImages)
@@ -420,6 +426,11 @@ public final class StackInput {
                 throw new SafeCommand(context, stack, rememberedOf(stack), compose).addTo(refused);
             }
         };
+    }
+
+    /** Makes a deploy without a message record the subject of its commit. */
+    public void recordCommitSubject() {
+        recordsSubject = true;
     }
 
     /** Makes the deploy start every stopped service that it includes, as {@code up} does. */

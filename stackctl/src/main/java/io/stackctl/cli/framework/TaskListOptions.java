@@ -4,6 +4,7 @@ import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.Responses;
 import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.listing.EarlierTasks;
+import io.stackctl.cli.listing.ImageCommits;
 import io.stackctl.cli.listing.NodeConditions;
 import io.stackctl.cli.listing.OutOfSyncNodes;
 import io.stackctl.cli.listing.TaskRows;
@@ -66,8 +67,13 @@ public final class TaskListOptions {
             var resolvedFilters = filters.has("node", NodeNames.SELF)
                     ? filters.replace("node", NodeNames.SELF, client.nodes().self())
                     : filters;
-            var rows = TaskRows.of(
-                    tasks, resolvedFilters, options, hidesHistory ? EarlierTasks.of(tasks.services()) : Set.of());
+            Set<String> omitted = hidesHistory ? EarlierTasks.of(tasks.services()) : Set.of();
+            ImageCommits commits = isDefaultTable && ImageCommits.appliesTo(tasks.services())
+                    ? ImageCommits.of(client.stacks().stream()
+                            .map(summary -> summary.stack())
+                            .toList())
+                    : ImageCommits.NONE;
+            var rows = TaskRows.of(tasks, resolvedFilters, options, omitted, commits);
             // Warn about quarantines in every output format, because the cluster is not reconciling the listed tasks.
             ServiceState.quarantines(tasks.services())
                     .forEach(quarantine -> context.printNotice("WARNING: " + quarantine.explanation()));

@@ -69,7 +69,7 @@ final class LocalBlobs implements ImageClient.Source, Closeable {
             totalBytes += saved.size(digest);
         }
         replicating = false;
-        progress.step("Uploading image " + name);
+        progress.stepIfSlow("Uploading image " + name);
     }
 
     @Override

@@ -67,6 +67,7 @@ public final class TaskRows {
 
     private final Responses.Tasks response;
     private final Options options;
+    private final ImageCommits commits;
     private final Map<NodeId, Node> nodes = new TreeMap<>();
 
     /**
@@ -83,7 +84,8 @@ public final class TaskRows {
 
     private record NamedTask(String name, ServiceState service, Task task) {}
 
-    private TaskRows(Responses.Tasks response, Options options) {
+    private TaskRows(Responses.Tasks response, Options options, ImageCommits commits) {
+        this.commits = commits;
         this.response = response;
         this.options = options;
         response.nodes().forEach(node -> nodes.put(node.id(), node));
@@ -98,8 +100,8 @@ public final class TaskRows {
 
     /** {@code omitted} has the IDs of tasks that get no row. */
     public static List<Value.Struct> of(
-            Responses.Tasks response, Filters filters, Options options, Set<String> omitted) {
-        return new TaskRows(response, options).rows(filters, omitted);
+            Responses.Tasks response, Filters filters, Options options, Set<String> omitted, ImageCommits commits) {
+        return new TaskRows(response, options, commits).rows(filters, omitted);
     }
 
     /**
@@ -129,7 +131,7 @@ public final class TaskRows {
     /** Returns the warnings of the listed tasks that should be running. */
     public static List<Warning> warnings(Responses.Tasks response, Filters filters, Options options) {
         var names = new LinkedHashMap<TaskWarning, List<String>>();
-        var rows = new TaskRows(response, options);
+        var rows = new TaskRows(response, options, ImageCommits.NONE);
         for (NamedTask entry : rows.tasks(filters)) {
             if (entry.task().shouldRun()) {
                 for (TaskWarning warning : rows.warnings(entry)) {
@@ -209,7 +211,7 @@ public final class TaskRows {
         return new RowBuilder()
                 .put("ID", Cells.id(task.id().value(), options.truncateIds()))
                 .put("Name", name)
-                .put("Image", options.showDigests() ? image : Cells.withoutDigestIfTagged(image))
+                .put("Image", options.showDigests() ? image : commits.cell(task, spec(entry)))
                 .put("Node", task.node().map(this::node).orElse(""))
                 .put("DesiredState", Cells.capitalize(task.desired()))
                 .put("CurrentState", state(task))

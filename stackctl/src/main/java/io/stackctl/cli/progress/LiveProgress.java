@@ -100,10 +100,7 @@ final class LiveProgress implements ProgressPrinter {
     }
 
     private static String truncate(String line, int columns) {
-        if (columns < 2 || line.codePointCount(0, line.length()) < columns) {
-            return line;
-        }
-        return line.substring(0, line.offsetByCodePoints(0, columns - 2)) + "…";
+        return columns < 2 ? line : TerminalText.shorten(line, columns - 1);
     }
 
     private String decorate(String line, String spinner) {

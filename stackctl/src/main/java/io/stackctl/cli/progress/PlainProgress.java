@@ -1,6 +1,7 @@
 package io.stackctl.cli.progress;
 
 import io.stackctl.cli.output.Durations;
+import io.stackctl.cluster.reason.WaitReason;
 import io.stackctl.report.WaitAdvice;
 import java.io.PrintStream;
 import java.time.Duration;
@@ -8,9 +9,11 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TimeZone;
 import java.util.concurrent.TimeUnit;
 
@@ -25,12 +28,16 @@ final class PlainProgress implements ProgressPrinter {
     /** Not a ZoneId, because creating the first ZoneId makes Java search every jar for time zone rule providers. */
     private final TimeZone zone;
 
+    private final boolean printsDetails;
+    private final Set<WaitReason.Dependency> mentionedDependencies = new HashSet<>();
+
     private Optional<StackView> last = Optional.empty();
     private Optional<Instant> lastChange = Optional.empty();
     private Optional<Instant> lastPrinted = Optional.empty();
     private Duration heartbeatInterval = Limits.HEARTBEAT_INTERVAL;
 
-    PlainProgress(PrintStream err, String stack, TimeZone zone) {
+    PlainProgress(PrintStream err, String stack, TimeZone zone, boolean printsDetails) {
+        this.printsDetails = printsDetails;
         this.err = err;
         this.stack = stack;
         this.zone = zone;
@@ -53,9 +60,14 @@ final class PlainProgress implements ProgressPrinter {
             lastChange = Optional.of(now);
         }
         last = Optional.of(view);
-        events.stream()
-                .filter(event -> event.failedTask().isEmpty())
-                .forEach(event -> print(event.service(), List.of(event.plainText()), now));
+        for (ProgressEvent event : events) {
+            // Many tasks wait for the same service. If that lasts, the heartbeat lists them all.
+            boolean isRepeated = event.dependency().isPresent()
+                    && !mentionedDependencies.add(event.dependency().get());
+            if (event.failedTask().isEmpty() && (printsDetails || !isRepeated)) {
+                print(event.service(), List.of(event.plainText()), now);
+            }
+        }
     }
 
     @Override

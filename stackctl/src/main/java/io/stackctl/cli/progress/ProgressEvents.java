@@ -168,7 +168,7 @@ public final class ProgressEvents {
                             + TaskDescriptions.oneLine(task.stopFailure().get())));
         } else if (isNewlyBlocked(earlier, task)) {
             String reason = TaskDescriptions.blockedReason(task, after.nodes());
-            collected.add(ProgressEvent.of(name, label(task, after.nodes()) + "  pending: " + reason));
+            collected.add(ProgressEvent.pendingTask(name, label(task, after.nodes()) + "  pending: " + reason, task));
         } else if (task.occupiesSlot() && task.alive()) {
             HealthCheckOutput.describe(task)
                     .filter(text ->

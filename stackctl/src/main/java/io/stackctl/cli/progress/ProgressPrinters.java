@@ -23,8 +23,8 @@ public final class ProgressPrinters {
     }
 
     /** Returns a printer of timestamped lines for logs. */
-    public static ProgressPrinter plain(PrintStream err, String stack, TimeZone zone) {
-        return new PlainProgress(err, stack, zone);
+    public static ProgressPrinter plain(PrintStream err, String stack, TimeZone zone, boolean printsDetails) {
+        return new PlainProgress(err, stack, zone, printsDetails);
     }
 
     /** Returns a printer of JSON lines for scripts. */

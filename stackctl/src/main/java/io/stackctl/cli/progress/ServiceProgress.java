@@ -22,8 +22,8 @@ public final class ServiceProgress {
     public static List<ProgressEvent> events(Optional<StackStatus> before, StackStatus after, Expectation expected) {
         var events = new ArrayList<ProgressEvent>();
         ProgressEvents.withoutCounts(before, after, expected)
-                .forEach(event ->
-                        events.add(new ProgressEvent("", event.text(), event.plainText(), event.failedTask())));
+                .forEach(event -> events.add(new ProgressEvent(
+                        "", event.text(), event.plainText(), event.failedTask(), event.dependency())));
         var summary = view(after, expected).name();
         if (!before.map(status -> view(status, expected).name()).equals(Optional.of(summary))) {
             events.add(ProgressEvent.of("", summary));

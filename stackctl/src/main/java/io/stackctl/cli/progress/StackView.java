@@ -26,6 +26,11 @@ public record StackView(String name, String revisions, List<ServiceView> service
         return new StackView(status.name(), revisions(expected), services);
     }
 
+    /** The same view, with a name after the revision's number. */
+    public StackView named(String release) {
+        return new StackView(name, revisions + " (" + release + ")", services);
+    }
+
     private static String revisions(Expectation expected) {
         long number = expected.stackRevision();
         if (number == 0) {

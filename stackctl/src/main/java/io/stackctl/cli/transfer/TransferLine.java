@@ -5,6 +5,7 @@ import io.stackctl.cli.output.LiveArea;
 import io.stackctl.text.ByteSizes;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Reports on stderr how many bytes have been copied: one updating line on a terminal, otherwise a line every few
@@ -21,6 +22,7 @@ public final class TransferLine implements AutoCloseable {
     private final LiveArea area;
     private long startedAt = System.nanoTime();
     private long lastPrintedAt = startedAt;
+    private Optional<String> pendingTitle = Optional.empty();
 
     public TransferLine(CommandContext context, boolean quiet) {
         this.context = context;
@@ -32,11 +34,19 @@ public final class TransferLine implements AutoCloseable {
 
     /** Prints the title of a step, and restarts the measurement of the transfer rate. */
     public void step(String text) {
+        pendingTitle = Optional.empty();
         startedAt = System.nanoTime();
         lastPrintedAt = startedAt;
         if (!quiet) {
             printNotice(text);
         }
+    }
+
+    /** Like {@link #step}, but prints the title only once there is progress to show below it. */
+    public void stepIfSlow(String text) {
+        startedAt = System.nanoTime();
+        lastPrintedAt = startedAt;
+        pendingTitle = Optional.of(text);
     }
 
     /** {@code total} is 0 if unknown. */
@@ -46,6 +56,8 @@ public final class TransferLine implements AutoCloseable {
             return;
         }
         lastPrintedAt = now;
+        pendingTitle.ifPresent(this::printNotice);
+        pendingTitle = Optional.empty();
         var line = text(bytes, total, now - startedAt, live);
         if (live) {
             area.draw(List.of(line), List.of());

@@ -1,8 +1,10 @@
 package io.stackctl.cli.wait;
 
 import io.stackctl.cli.client.ClusterClient;
+import io.stackctl.cli.client.Requests;
 import io.stackctl.cli.client.StackFeed;
 import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.cli.listing.RevisionRows;
 import io.stackctl.cli.output.Durations;
 import io.stackctl.cli.progress.ProgressEvent;
 import io.stackctl.cli.progress.ProgressEvents;
@@ -11,6 +13,7 @@ import io.stackctl.cluster.Stack;
 import io.stackctl.report.Expectation;
 import io.stackctl.report.ReleaseFacts;
 import io.stackctl.report.StackStatus;
+import io.stackctl.template.TerminalText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -19,12 +22,26 @@ import java.util.Optional;
  * A stack that a command waits for.
  *
  * @param verb the operation, such as {@code deploy}
+ * @param release the commit and the message of the deploy; empty if it has no commit
  */
-public record AwaitedStack(String name, String verb) implements Awaited {
+public record AwaitedStack(String name, String verb, String release) implements Awaited {
+    private static final int MAX_SHOWN_MESSAGE = 50;
     private static final String DEPLOY = "deploy";
 
     public AwaitedStack(String name) {
         this(name, DEPLOY);
+    }
+
+    public AwaitedStack(String name, String verb) {
+        this(name, verb, "");
+    }
+
+    public static AwaitedStack ofDeploy(Requests.Deploy request) {
+        String message = TerminalText.singleLine(TerminalText.shorten(request.message(), MAX_SHOWN_MESSAGE));
+        String release = request.gitRevision()
+                .map(commit -> (RevisionRows.shortCommit(commit) + " " + message).strip())
+                .orElse("");
+        return new AwaitedStack(request.stack().name(), DEPLOY, release);
     }
 
     @Override
@@ -34,7 +51,9 @@ public record AwaitedStack(String name, String verb) implements Awaited {
 
     @Override
     public StackView view(StackStatus status, Expectation expected) {
-        return StackView.of(status, expected);
+        StackView view = StackView.of(status, expected);
+        // Without a change, the revision is that of an earlier deploy.
+        return release.isEmpty() || !expected.changed() ? view : view.named(release);
     }
 
     @Override

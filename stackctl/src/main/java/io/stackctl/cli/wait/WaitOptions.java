@@ -106,7 +106,11 @@ public final class WaitOptions {
     }
 
     private static ProgressPrinter plain(CommandContext context, String subject) {
-        return ProgressPrinters.plain(context.terminal().err(), subject, TimeZone.getDefault());
+        return ProgressPrinters.plain(
+                context.terminal().err(),
+                subject,
+                TimeZone.getDefault(),
+                context.globals().printsDetails());
     }
 
     public boolean printsJson() {

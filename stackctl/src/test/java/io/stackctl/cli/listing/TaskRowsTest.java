@@ -68,7 +68,8 @@ class TaskRowsTest {
                         new Responses.Tasks(List.of(service), Map.of(), List.of(node), List.of(), Set.of()),
                         TaskRows.filters(List.of()),
                         new TaskRows.Options(false, false, true, false, NOW),
-                        Set.of())
+                        Set.of(),
+                        ImageCommits.NONE)
                 .toString();
     }
 }

@@ -219,7 +219,7 @@ class ProgressTest {
 
     @Test
     void plainProgressPrintsWholeLinesAndAHeartbeat() {
-        var plain = new PlainProgress(err, "demo", TimeZone.getTimeZone("UTC"));
+        var plain = new PlainProgress(err, "demo", TimeZone.getTimeZone("UTC"), false);
         plain.show(StackView.of(STARTING, EXPECTED), List.of(), START, Optional.of(Duration.ofMinutes(10)));
         plain.tick(START.plusSeconds(29), Optional.empty());
         plain.tick(START.plusSeconds(30), Optional.empty());

@@ -45,7 +45,7 @@ class UpdateProgressTest {
 
     private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     private final PrintStream err = new PrintStream(bytes, true, StandardCharsets.UTF_8);
-    private final PlainProgress plain = new PlainProgress(err, "demo", TimeZone.getTimeZone("UTC"));
+    private final PlainProgress plain = new PlainProgress(err, "demo", TimeZone.getTimeZone("UTC"), false);
 
     private static Expectation plan(String from, String to) {
         var image = new FieldChange("image", Optional.of(from), Optional.of(to), false, true);
@@ -281,5 +281,32 @@ class UpdateProgressTest {
         assertThat(PlannedChanges.describe(
                         FAILING_CHECK, FAILING_CHECK.services().getFirst(), repushed))
                 .isEqualTo("image web:1@sha256:aaaaaaaaaaaa -> web:1@sha256:bbbbbbbbbbbb");
+    }
+
+    @Test
+    void aDependencyIsMentionedOnceUnlessDetailsAreWanted() {
+        String database = "depends_on db: service_healthy";
+        StackStatus status = status(
+                101,
+                StackPhase.ROLLING,
+                service("web")
+                        .task(task(1, Phase.READY).waiting(database))
+                        .task(task(2, Phase.READY).waiting(database))
+                        .build(),
+                service("worker")
+                        .task(task(1, Phase.READY).waiting(database))
+                        .task(task(2, Phase.READY).waiting("depends_on cache: service_started"))
+                        .build());
+
+        assertThat(show(plain, status))
+                .filteredOn(line -> line.contains("pending"))
+                .satisfiesExactly(
+                        line -> assertThat(line).contains("demo/web", "db"),
+                        line -> assertThat(line).contains("demo/worker", "cache"));
+        bytes.reset();
+        var detailed = new PlainProgress(err, "demo", TimeZone.getTimeZone("UTC"), true);
+        assertThat(show(detailed, status))
+                .filteredOn(line -> line.contains("pending"))
+                .hasSize(4);
     }
 }

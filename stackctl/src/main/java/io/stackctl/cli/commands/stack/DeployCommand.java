@@ -100,7 +100,7 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand, G
     @Option(
             names = {"-m", "--message"},
             paramLabel = "TEXT",
-            description = "Message to record in the stack's history")
+            description = "Message to record in the stack's history (default: the subject of the Git commit)")
     private String message = "";
 
     @Option(
@@ -226,6 +226,7 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand, G
 
     private int deploy() throws Exception {
         report.check();
+        input.recordCommitSubject();
         if (push) {
             input.enableBuilds();
         }
@@ -297,7 +298,7 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand, G
     }
 
     private ExitCode deploy(ClusterClient client, PreparedDeploy prepared, ProgressPrinter printer) throws Exception {
-        var awaited = new AwaitedStack(stack);
+        var awaited = AwaitedStack.ofDeploy(prepared.request());
         List<String> skipped = prepared.request().settings().skippedServices();
         DeployResult deployed;
         try (var lock = lock(client, printer)) {

@@ -179,8 +179,11 @@ record StatusScreen(
         String header = "revision " + revision.number()
                 + revision.restores()
                         .map(number -> " (restores " + number + ")")
-                        .orElse("") + ", "
-                + Cells.lowercaseAgo(revision.at(), report.status().at());
+                        .orElse("")
+                + revision.gitRevision()
+                        .map(commit -> ", git " + RevisionRows.shortCommit(commit))
+                        .orElse("")
+                + ", " + Cells.lowercaseAgo(revision.at(), report.status().at());
         if (revision.origin() instanceof RevisionOrigin.AutomaticRollback) {
             // The block has the cause and the notes.
             return header;
