@@ -362,7 +362,10 @@ final class TickDraft {
         wakeConditions.wakeAt(when);
     }
 
-    /** Examines the service in every tick, because it waits for something external such as capacity on a node. */
+    /**
+     * Examines the service in every tick that does not repeat a {@link QuietTick}, because it waits for something
+     * external such as capacity on a node.
+     */
     void keepAwake(Service service) {
         wakeConditions.keepAwake(service.id());
     }
